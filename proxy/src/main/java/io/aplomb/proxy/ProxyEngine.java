@@ -368,15 +368,8 @@ public final class ProxyEngine {
 
     /** Idle connections to servers of a former configuration are of no more use. */
     private static void closeIdleServers(Generation old) {
-        for (SessionContext context : old.contexts()) {
-            context.loop()
-                    .execute(
-                            () -> {
-                                ServerPool pool = ServerPool.of(context);
-                                for (BackendRuntime backend : old.proxies().backends()) {
-                                    backend.servers().forEach(pool::closeIdle);
-                                }
-                            });
+        for (BackendRuntime backend : old.proxies().backends()) {
+            backend.servers().forEach(ServerPool::closeIdle);
         }
     }
 
@@ -443,15 +436,11 @@ public final class ProxyEngine {
         closeListeners();
         always.forEach(Listener::close);
         for (SessionContext context : current.contexts()) {
-            context.loop().run(() -> closeAll(context));
+            context.loop().run(() -> LiveSessions.of(context).forEach(LiveSession::cut));
         }
+        closeIdleServers(current);
         loops.stop();
         ended.countDown();
-    }
-
-    private static void closeAll(SessionContext context) {
-        LiveSessions.of(context).forEach(LiveSession::cut);
-        ServerPool.of(context).closeAll();
     }
 
     private void closeListeners() {
@@ -468,9 +457,7 @@ public final class ProxyEngine {
 
     /** Closes the idle connections to a server. */
     void closeIdle(ServerRuntime server) {
-        for (SessionContext context : current.contexts()) {
-            context.loop().execute(() -> ServerPool.of(context).closeIdle(server));
-        }
+        ServerPool.closeIdle(server);
     }
 
     /** Stops accepting on a frontend and keeps its sockets ({@code disable frontend}). */

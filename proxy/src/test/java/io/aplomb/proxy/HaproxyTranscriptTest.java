@@ -44,6 +44,11 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> servers_choiceReuseAndRetries_areHaproxys() throws IOException {
+        return tests("servers.txt");
+    }
+
+    @TestFactory
     Stream<DynamicTest> oddHeads_whatIsPassedOn_isHaproxys() throws IOException {
         return tests("heads.txt");
     }

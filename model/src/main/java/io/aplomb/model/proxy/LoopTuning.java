@@ -10,6 +10,7 @@ package io.aplomb.model.proxy;
  * @param prioritized whether any line says {@code nice} or {@code set-nice}
  * @param poolLowPercent {@code tune.pool-low-fd-ratio}
  * @param poolHighPercent {@code tune.pool-high-fd-ratio}
+ * @param poolShared {@code tune.idle-pool.shared}
  */
 public record LoopTuning(
         boolean busyPolling,
@@ -19,9 +20,10 @@ public record LoopTuning(
         boolean prioritized,
         Profiling profiling,
         int poolLowPercent,
-        int poolHighPercent) {
+        int poolHighPercent,
+        boolean poolShared) {
     public static final LoopTuning DEFAULT =
-            new LoopTuning(false, 0, 0, false, false, Profiling.OFF, 100, 100);
+            new LoopTuning(false, 0, 0, false, false, Profiling.OFF, 100, 100, true);
 
     /** {@code profiling.tasks}. */
     public enum Profiling {

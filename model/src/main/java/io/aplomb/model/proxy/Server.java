@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     name sent in TLS
  * @param webSocket {@code ws}: what WebSockets are carried by, null for the same as other requests
  * @param poolMaxConn idle connections kept, -1 for no limit
+ * @param poolLowConn idle connections kept beyond the need; with fewer, none changes its loop
  */
 public record Server(
         int id,
@@ -39,6 +40,7 @@ public record Server(
         int maxQueue,
         int maxReuse,
         int poolMaxConn,
+        int poolLowConn,
         long poolPurgeDelayMs,
         long slowStartMs,
         @Nullable String cookie,

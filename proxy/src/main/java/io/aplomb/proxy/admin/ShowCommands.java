@@ -4,6 +4,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.proxy.change.StateText;
 import io.aplomb.proxy.runtime.BackendRuntime;
+import io.aplomb.proxy.runtime.PoolFigures;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stats.InfoText;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that only show. */
@@ -154,7 +156,9 @@ final class ShowCommands {
         StringBuilder out =
                 new StringBuilder(
                         "# bkname/svname bkid/svid addr port - purge_delay used_cur used_max"
-                                + " need_est unsafe_nb safe_nb idle_lim idle_cur idle_per_thr[1]\n");
+                                + " need_est unsafe_nb safe_nb idle_lim idle_cur idle_per_thr["
+                                + running().loops()
+                                + "]\n");
         for (BackendRuntime backend : backends) {
             for (ServerRuntime server : backend.servers()) {
                 out.append(connections(backend, server));
@@ -165,8 +169,8 @@ final class ShowCommands {
 
     private static String connections(BackendRuntime backend, ServerRuntime server) {
         int idle = server.idleConnections().current();
-        int maximum = server.usedConnections().maximum();
-        return "%s/%s %d/%d %s %d - %d %d %d %d %d 0 %d %d %d\n"
+        int proven = server.pools().each(PoolFigures::proven).sum();
+        return "%s/%s %d/%d %s %d - %d %d %d %d %d %d %d %d %s\n"
                 .formatted(
                         backend.name(),
                         server.name(),
@@ -176,12 +180,16 @@ final class ShowCommands {
                         server.port(),
                         server.config().poolPurgeDelayMs(),
                         server.usedConnections().current(),
-                        maximum,
-                        maximum,
-                        idle,
+                        server.connectionDemand(PoolFigures::peak),
+                        server.connectionDemand(PoolFigures::needed),
+                        Math.max(0, idle - proven),
+                        proven,
                         server.config().poolMaxConn(),
                         idle,
-                        idle);
+                        server.pools()
+                                .each(PoolFigures::idle)
+                                .mapToObj(Integer::toString)
+                                .collect(Collectors.joining(" ")));
     }
 
     /** {@code show servers state}, version 1 of the format, as a state file has it. */

@@ -511,9 +511,7 @@ final class Exchange implements Dispatch.Owner {
             apply(redirect);
             return;
         }
-        if (lease.acquire(target, client, firstOnConnection)) {
-            serverEstablished();
-        }
+        lease.acquire(target, client, firstOnConnection);
     }
 
     @Override

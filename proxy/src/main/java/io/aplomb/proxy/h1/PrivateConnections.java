@@ -53,11 +53,12 @@ final class PrivateConnections {
         return null;
     }
 
-    /** The oldest makes room if need be. */
+    /** Closes it where there are enough. */
     void keep(ServerConnection connection, @Nullable Integer limit) {
+        idle.removeIf(ended -> !ended.isUsable());
         idle.add(connection);
         if (closed || idle.size() > (limit == null ? USUAL_CONNECTIONS : limit)) {
-            idle.removeFirst().close();
+            idle.removeLast().close();
         }
     }
 

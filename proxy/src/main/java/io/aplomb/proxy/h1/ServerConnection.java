@@ -30,6 +30,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import java.net.SocketAddress;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,10 +47,16 @@ final class ServerConnection extends ServerHandler {
     private @Nullable IpAddress localIp;
     private @Nullable IpAddress remoteIp;
 
-    private final Loop loop;
     private @Nullable ChannelHandlerContext context;
     private @Nullable Exchange exchange;
-    private @Nullable ServerPool pool;
+
+    /** That of its loop, which counts it. */
+    private ServerPool pool;
+
+    /** An exchange has it, and it may go to the pool afterwards. */
+    private boolean inUse;
+
+    private boolean pooled;
 
     /** Response bytes read and not yet forwarded. */
     private @Nullable ByteBuf input;
@@ -70,13 +77,11 @@ final class ServerConnection extends ServerHandler {
     /** Speaks to the server where that does not speak HTTP/1.1. */
     private @Nullable ChannelHandler interpreter;
 
-    ServerConnection(
-            ServerRuntime server, @Nullable String sharingKey, Loop loop, Exchange exchange) {
-        this.server = server;
+    ServerConnection(ServerPool pool, @Nullable String sharingKey, Exchange exchange) {
+        this.server = pool.server();
         this.sharingKey = sharingKey;
-        this.loop = loop;
-        this.exchange = exchange;
-        server.usedConnections().increment();
+        this.pool = pool;
+        borrow(exchange);
     }
 
     ServerRuntime server() {
@@ -91,6 +96,11 @@ final class ServerConnection extends ServerHandler {
         return requests;
     }
 
+    /** Whether the server has shown that it takes a second request on it. */
+    boolean isProven() {
+        return requests > 1;
+    }
+
     void countRequest() {
         requests++;
     }
@@ -101,6 +111,7 @@ final class ServerConnection extends ServerHandler {
 
     void makePrivate() {
         isPrivate = true;
+        endUse();
     }
 
     @Nullable ByteBuf input() {
@@ -166,22 +177,59 @@ final class ServerConnection extends ServerHandler {
                         leftMs);
     }
 
-    /** Whether the pool holds it; null while an exchange does. */
-    void heldBy(@Nullable ServerPool holder) {
-        pool = holder;
-    }
-
-    /** An exchange takes it out of the pool. */
+    /** An exchange takes it. */
     void borrow(Exchange borrower) {
         exchange = borrower;
-        server.usedConnections().increment();
+        if (!isPrivate) {
+            inUse = true;
+            pool.useBegins();
+        }
     }
 
     /** The exchange is through with it; it stays open. */
     void giveBack() {
-        exchange = null;
-        server.usedConnections().decrement();
+        detach();
         resumeReading();
+    }
+
+    /** Waits for any client's request, or ends where enough others do. */
+    void enterPool() {
+        pooled = pool.offer(this);
+        if (!pooled) {
+            close();
+        }
+    }
+
+    void leavePool() {
+        if (pooled) {
+            pooled = false;
+            pool.remove(this);
+        }
+    }
+
+    /**
+     * Changes its loop, while it is neither in use nor in a pool.
+     *
+     * @param then gets it on the new loop, or null if it has ended on the way
+     */
+    void moveTo(ServerPool heir, Consumer<@Nullable ServerConnection> then) {
+        channel()
+                .deregister()
+                .addListener(
+                        _ -> {
+                            Runnable next =
+                                    isUsable()
+                                            ? () -> arriveAt(heir, then)
+                                            : () -> then.accept(null);
+                            heir.loop().execute(next);
+                        });
+    }
+
+    private void arriveAt(ServerPool heir, Consumer<@Nullable ServerConnection> then) {
+        pool = heir;
+        loop().executor()
+                .register(channel())
+                .addListener(done -> then.accept(done.isSuccess() && isUsable() ? this : null));
     }
 
     /** What is written and read goes through a handler; before it is dialled. */
@@ -224,9 +272,14 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void detach() {
-        if (exchange != null) {
-            exchange = null;
-            server.usedConnections().decrement();
+        exchange = null;
+        endUse();
+    }
+
+    private void endUse() {
+        if (inUse) {
+            inUse = false;
+            pool.useEnds();
         }
     }
 
@@ -320,11 +373,11 @@ final class ServerConnection extends ServerHandler {
             StreamChannel.relay(Check.present(exchange, "exchange").client().channel(), channel());
             send(new StreamRequest(head, Framing.ofRequest(head), head.contentLength()));
         } else if (application == null) {
-            ByteBuf out = loop.allocator().ioBuffer(head.encodedBytes());
+            ByteBuf out = loop().allocator().ioBuffer(head.encodedBytes());
             head.encodeTo(out);
             write(out);
         } else {
-            send(FastCgiRequest.of(application, head, stream, loop.allocator()));
+            send(FastCgiRequest.of(application, head, stream, loop().allocator()));
         }
     }
 
@@ -337,7 +390,7 @@ final class ServerConnection extends ServerHandler {
     void flush() {
         if (unflushed) {
             unflushed = false;
-            loop.flushSoon(context());
+            loop().flushSoon(context());
         }
     }
 
@@ -393,9 +446,7 @@ final class ServerConnection extends ServerHandler {
             input = null;
         }
         detach();
-        if (pool != null) {
-            pool.remove(this);
-        }
+        leavePool();
         if (!closed) {
             closed = true;
             if (context != null) {
@@ -406,6 +457,6 @@ final class ServerConnection extends ServerHandler {
     }
 
     Loop loop() {
-        return loop;
+        return pool.loop();
     }
 }

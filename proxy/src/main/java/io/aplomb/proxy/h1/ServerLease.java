@@ -2,7 +2,6 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.model.proxy.BackendPart.HttpReuse;
 import io.aplomb.model.proxy.FastCgiApp;
-import io.aplomb.model.proxy.RetryCondition;
 import io.aplomb.proxy.fcgi.FastCgiHandler;
 import io.aplomb.proxy.h2.ServerStreams;
 import io.aplomb.proxy.h2.StreamChannel;
@@ -14,8 +13,7 @@ import io.aplomb.proxy.session.SessionServices;
 import io.aplomb.proxy.session.SessionView;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.upstream.Dialer;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The server connection an exchange has for its request: taken idle or dialled, and given back. */
@@ -24,7 +22,7 @@ final class ServerLease {
     private final Exchange exchange;
     private final SessionContext session;
     private final Loop loop;
-    private final ServerPool pool;
+
     private final Stream stream;
     private @Nullable ServerConnection connection;
     private boolean reused;
@@ -32,11 +30,14 @@ final class ServerLease {
     /** The next one may not be an idle one: one was dead already. */
     private boolean afresh;
 
+    /** Rises whenever it lets go, so that a takeover can tell that it comes too late. */
+    private int epoch;
+
     ServerLease(Exchange exchange, SessionContext session, Stream stream) {
         this.exchange = exchange;
         this.session = session;
         this.loop = session.loop();
-        this.pool = ServerPool.of(session);
+
         this.stream = stream;
     }
 
@@ -71,30 +72,68 @@ final class ServerLease {
     }
 
     /**
-     * Takes an idle connection that the reuse mode allows, or dials.
-     *
-     * @return whether it is ready now; else the exchange is told
+     * Takes an idle connection that the reuse mode allows, or dials. The exchange is told, possibly
+     * at once.
      */
-    boolean acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
-        HttpReuse reuse = target.backendRuntime().part().httpReuse();
+    void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
+        ServerPool pool = ServerPool.of(target, loop);
         String key = Dialer.sharingKey(target, stream);
-        ServerConnection idle = null;
-        if (!afresh) {
-            idle = client.privateConnections().take(target, key);
-            if (idle == null) {
-                idle = pool.take(target, key, reuse, firstOnConnection && !isRetried(target));
-            }
+        reused = false;
+        if (afresh) {
+            afresh = false;
+            dial(pool, key, client);
+            return;
         }
-        afresh = false;
-        reused = idle != null;
+        ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
+        ServerConnection idle = client.privateConnections().take(target, key);
+        if (idle == null) {
+            idle = pool.take(key, order);
+        }
         if (idle != null) {
-            idle.borrow(exchange);
-            connection = idle;
-            target.count(loop.index(), Counter.REUSES);
-            return true;
+            reuse(idle);
+        } else {
+            takeOverOrDial(pool, key, order, client);
         }
-        pool.makeRoom(target);
-        ServerConnection fresh = new ServerConnection(target, key, loop, exchange);
+    }
+
+    private void takeOverOrDial(
+            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
+        ServerPool donor = loop.sockets().sharesIdle() ? pool.donor(key, order) : null;
+        if (donor == null) {
+            dial(pool, key, client);
+            return;
+        }
+        int askedIn = epoch;
+        pool.takeOver(
+                donor,
+                key,
+                order,
+                given -> {
+                    if (askedIn != epoch) {
+                        if (given != null) {
+                            given.enterPool();
+                        }
+                    } else if (given == null) {
+                        dial(pool, key, client);
+                    } else {
+                        reuse(given);
+                    }
+                });
+    }
+
+    private void reuse(ServerConnection idle) {
+        reused = true;
+        connection = idle;
+        idle.borrow(exchange);
+        idle.server().count(loop.index(), Counter.REUSES);
+        exchange.serverEstablished();
+    }
+
+    private void dial(ServerPool pool, @Nullable String key, ClientConnection client) {
+        ServerRuntime target = pool.server();
+        HttpReuse reuse = target.backendRuntime().part().httpReuse();
+        pool.makeRoom();
+        ServerConnection fresh = new ServerConnection(pool, key, exchange);
         if (reuse == HttpReuse.NEVER || target.config().isNobody()) {
             fresh.makePrivate();
         }
@@ -120,15 +159,6 @@ final class ServerLease {
             session.dialer().open(target, stream, fresh);
         }
         target.count(loop.index(), reused ? Counter.REUSES : Counter.CONNECTS);
-        return false;
-    }
-
-    /** Whether a dead connection costs no request, whichever way it shows. */
-    private static boolean isRetried(ServerRuntime target) {
-        Set<RetryCondition> retried = target.backendRuntime().part().retryOn();
-        return retried.contains(RetryCondition.EMPTY_RESPONSE)
-                && retried.contains(RetryCondition.RESPONSE_TIMEOUT)
-                && retried.contains(RetryCondition.CONN_FAILURE);
     }
 
     /** The application a server runs, null where it is one that speaks HTTP. */
@@ -140,7 +170,8 @@ final class ServerLease {
         SessionServices services = session.services();
         return new FastCgiHandler(
                 session.headLimits(),
-                () -> TimeUnit.MICROSECONDS.toSeconds(session.world().wallClockUs()),
+                // Not the clock of this loop: the connection may move to another.
+                () -> Instant.now().getEpochSecond(),
                 line -> services.applicationError(application, line));
     }
 
@@ -151,6 +182,7 @@ final class ServerLease {
 
     /** Takes the connection away without closing it. */
     private @Nullable ServerConnection detach() {
+        epoch++;
         ServerConnection detached = connection;
         connection = null;
         return detached;
@@ -180,7 +212,7 @@ final class ServerLease {
             client.privateConnections()
                     .keep(used, stream.frontendConfig().http().maxPrivateConnections());
         } else {
-            pool.put(used);
+            used.enterPool();
         }
     }
 }

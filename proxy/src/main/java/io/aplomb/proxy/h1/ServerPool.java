@@ -1,162 +1,220 @@
 package io.aplomb.proxy.h1;
 
-import io.aplomb.model.proxy.BackendPart.HttpReuse;
+import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.runtime.LoopPools;
+import io.aplomb.proxy.runtime.PoolFigures;
 import io.aplomb.proxy.runtime.ServerRuntime;
-import io.aplomb.proxy.session.SessionContext;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.IdentityHashMap;
-import java.util.Iterator;
-import java.util.Objects;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idle server connections of one loop (manual 4.2 {@code http-reuse}, 5.2 {@code pool-max-conn}
- * and {@code pool-purge-delay}). Last in, first out, so that what is too many grows old and is
- * purged.
+ * One loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn",
+ * "pool-low-conn", "pool-purge-delay").
+ *
+ * <p>Only its loop changes it, so there is no lock. A loop that lacks a connection looks into the
+ * pools of the others, which gives a hint, and sends one of them a task to hand a connection over.
  */
-public final class ServerPool {
+public final class ServerPool implements PoolFigures {
 
-    /** A connection is proven when it has carried more than one request. */
-    private static final int PROVEN_REQUESTS = 2;
+    /** A loop that lacks connections more often is better off with more of its own. */
+    private static final int MAX_TAKEOVERS_PER_PERIOD = 200;
 
+    private static final long TAKEOVER_PERIOD_MS = 1_000;
+
+    private final ServerRuntime server;
     private final Loop loop;
-    private final IdentityHashMap<ServerRuntime, Idle> byServer = new IdentityHashMap<>();
+    private final IdleConnections unproven = new IdleConnections();
+    private final IdleConnections proven = new IdleConnections();
+    private final ConnectionNeed need = new ConnectionNeed();
+    private final Deadline purge =
+            new Deadline() {
+                @Override
+                protected void expired(long nowMs) {
+                    close(need.purge(idle()));
+                    armPurge();
+                }
+            };
 
-    private final Function<ServerRuntime, Idle> newIdle = Idle::new;
+    private long takeoverPeriod;
+    private int takeovers;
 
-    private ServerPool(Loop loop) {
+    private ServerPool(ServerRuntime server, Loop loop) {
+        this.server = server;
         this.loop = loop;
     }
 
-    /** The pool of a context's loop. */
-    public static ServerPool of(SessionContext context) {
-        return context.local(ServerPool.class, ServerPool::new);
+    /** On that loop. */
+    static ServerPool of(ServerRuntime server, Loop loop) {
+        if (server.pools().of(loop.index()) instanceof ServerPool known) {
+            return known;
+        }
+        ServerPool made = new ServerPool(server, loop);
+        server.pools().enter(loop.index(), made);
+        return made;
     }
 
-    /** The idle connections to one server and the timer that thins them. */
-    private final class Idle extends Deadline {
-        private final ServerRuntime server;
-        private final Deque<ServerConnection> connections = new ArrayDeque<>();
-
-        /** Fewest idle ones since the last purge: what nobody needed. */
-        private int unneeded;
-
-        Idle(ServerRuntime server) {
-            this.server = server;
-        }
-
-        @Override
-        protected void expired(long nowMs) {
-            int surplus = (unneeded + 1) / 2;
-            for (int i = 0; i < surplus && !connections.isEmpty(); i++) {
-                ServerConnection oldest = connections.removeFirst();
-                oldest.heldBy(null);
-                server.idleConnections().decrement();
-                oldest.close();
-            }
-            unneeded = connections.size();
-            rearm();
-            if (connections.isEmpty()) {
-                // The server may be one of a former configuration, all of which it keeps in memory.
-                byServer.remove(server);
-            }
-        }
-
-        void rearm() {
-            if (!connections.isEmpty() && !isArmed()) {
-                loop.armIn(this, server.config().poolPurgeDelayMs());
+    /** Has all loops close their idle connections to a server. Any thread. */
+    public static void closeIdle(ServerRuntime server) {
+        for (int index = 0; index < server.pools().loops(); index++) {
+            if (server.pools().of(index) instanceof ServerPool pool) {
+                pool.loop.execute(
+                        () -> {
+                            pool.close(pool.idle());
+                            pool.loop.forget(pool.purge);
+                        });
             }
         }
     }
 
-    /**
-     * Takes a connection that the reuse mode allows for this request, or null.
-     *
-     * @param first whether it is the first request of its client connection, which cannot be
-     *     replayed by the client if the connection turns out dead
-     */
-    @Nullable ServerConnection take(
-            ServerRuntime server, @Nullable String key, HttpReuse reuse, boolean first) {
-        Idle idle = byServer.get(server);
-        if (idle == null || reuse == HttpReuse.NEVER || (first && reuse == HttpReuse.SAFE)) {
+    ServerRuntime server() {
+        return server;
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    /** A connection is dialled, or no longer idle. */
+    void useBegins() {
+        need.taken();
+        server.usedConnections().increment();
+    }
+
+    void useEnds() {
+        need.released();
+        server.usedConnections().decrement();
+    }
+
+    /** Takes an idle connection out; null when none fits. */
+    @Nullable ServerConnection take(@Nullable String key, ReuseOrder order) {
+        IdleConnections source = source(key, order);
+        ServerConnection taken = source == null ? null : source.oldest(key);
+        if (taken != null) {
+            taken.leavePool();
+        }
+        return taken;
+    }
+
+    /** Any thread. */
+    private @Nullable IdleConnections source(@Nullable String key, ReuseOrder order) {
+        return switch (order) {
+            case NONE -> null;
+            case PROVEN_ONLY -> proven.has(key) ? proven : null;
+            case PROVEN_FIRST -> proven.has(key) ? proven : unproven.has(key) ? unproven : null;
+            case UNPROVEN_FIRST -> unproven.has(key) ? unproven : proven.has(key) ? proven : null;
+        };
+    }
+
+    /** The pool of another loop that seems to have a connection to take over; null for none. */
+    @Nullable ServerPool donor(@Nullable String key, ReuseOrder order) {
+        if (order == ReuseOrder.NONE
+                || server.idleConnections().current()
+                        < Math.max(1, server.config().poolLowConn())) {
             return null;
         }
-        boolean onlyProven = first && reuse == HttpReuse.AGGRESSIVE;
-        Iterator<ServerConnection> newestFirst = idle.connections.descendingIterator();
-        while (newestFirst.hasNext()) {
-            ServerConnection candidate = newestFirst.next();
-            boolean fits =
-                    candidate.isUsable()
-                            && Objects.equals(candidate.sharingKey(), key)
-                            && (!onlyProven || candidate.requests() >= PROVEN_REQUESTS);
-            if (fits) {
-                newestFirst.remove();
-                server.idleConnections().decrement();
-                candidate.heldBy(null);
-                idle.unneeded = Math.min(idle.unneeded, idle.connections.size());
-                return candidate;
+        LoopPools all = server.pools();
+        for (int step = 1; step < all.loops(); step++) {
+            if (all.of((loop.index() + step) % all.loops()) instanceof ServerPool other
+                    && other.source(key, order) != null) {
+                return countTakeover() ? other : null;
             }
         }
         return null;
     }
 
-    /** Keeps a connection for later, or closes it when there are enough. */
-    void put(ServerConnection connection) {
-        ServerRuntime server = connection.server();
-        int limit = server.config().poolMaxConn();
-        if (limit == 0
-                || !loop.sockets().allowsIdle()
-                || (limit > 0 && server.idleConnections().current() >= limit)) {
-            connection.close();
-            return;
-        }
-        Idle idle = byServer.computeIfAbsent(server, newIdle);
-        connection.heldBy(this);
-        idle.connections.addLast(connection);
-        server.idleConnections().increment();
-        idle.rearm();
+    private boolean countTakeover() {
+        long period = loop.nowMs() / TAKEOVER_PERIOD_MS;
+        takeovers = period == takeoverPeriod ? takeovers + 1 : 1;
+        takeoverPeriod = period;
+        return takeovers <= MAX_TAKEOVERS_PER_PERIOD;
     }
 
     /**
-     * A new connection is about to be made: when descriptors are short, the oldest idle one goes.
+     * Moves an idle connection from another loop to this one.
+     *
+     * @param then gets it on this loop, later; or null, when it has been taken or closed meanwhile
      */
-    void makeRoom(ServerRuntime server) {
-        Idle idle = loop.sockets().isShort() ? byServer.get(server) : null;
-        if (idle != null && !idle.connections.isEmpty()) {
-            idle.connections.getFirst().close();
-        }
+    void takeOver(
+            ServerPool donor,
+            @Nullable String key,
+            ReuseOrder order,
+            Consumer<@Nullable ServerConnection> then) {
+        donor.loop.execute(
+                () -> {
+                    ServerConnection given = donor.take(key, order);
+                    if (given == null) {
+                        loop.execute(() -> then.accept(null));
+                    } else {
+                        given.moveTo(this, then);
+                    }
+                });
     }
 
-    /** An idle connection was closed by its server. */
+    /** Keeps a connection that is not in use; false when there are enough. */
+    boolean offer(ServerConnection connection) {
+        Server config = server.config();
+        boolean allowed =
+                config.poolMaxConn() != 0
+                        && config.poolPurgeDelayMs() > 0
+                        && loop.sockets().allowsIdle();
+        boolean firstOfItsWorth = (connection.isProven() ? proven() : idle()) == 0;
+        boolean wanted = firstOfItsWorth || need.surplus(idle()) < config.poolLowConn();
+        if (!allowed || !wanted || !server.idleConnections().tryIncrement(config.poolMaxConn())) {
+            return false;
+        }
+        kindOf(connection).add(connection);
+        armPurge();
+        return true;
+    }
+
+    /** One that was kept is taken or closed. */
     void remove(ServerConnection connection) {
-        Idle idle = byServer.get(connection.server());
-        if (idle != null && idle.connections.remove(connection)) {
-            connection.server().idleConnections().decrement();
-            idle.unneeded = Math.min(idle.unneeded, idle.connections.size());
+        kindOf(connection).remove(connection);
+        server.idleConnections().decrement();
+    }
+
+    /** A new connection is about to be made: when descriptors are short, an idle one goes. */
+    void makeRoom() {
+        if (loop.sockets().isShort()) {
+            close(1);
         }
     }
 
-    /** Closes the idle connections to a server that takes no more requests. */
-    public void closeIdle(ServerRuntime server) {
-        Idle idle = byServer.remove(server);
-        if (idle != null) {
-            loop.forget(idle);
-            for (ServerConnection connection : idle.connections) {
-                server.idleConnections().decrement();
-                connection.heldBy(null);
-                connection.close();
-            }
+    private IdleConnections kindOf(ServerConnection connection) {
+        return connection.isProven() ? proven : unproven;
+    }
+
+    private void close(int count) {
+        int ofProven = Math.max(0, count - unproven.size());
+        unproven.some(count).forEach(ServerConnection::close);
+        proven.some(ofProven).forEach(ServerConnection::close);
+    }
+
+    private void armPurge() {
+        if (!purge.isArmed() && idle() > 0) {
+            loop.armIn(purge, server.config().poolPurgeDelayMs());
         }
     }
 
-    /** Closes all idle connections: the program ends, or their configuration is gone. */
-    public void closeAll() {
-        for (ServerRuntime server : byServer.keySet().toArray(ServerRuntime[]::new)) {
-            closeIdle(server);
-        }
+    @Override
+    public int idle() {
+        return unproven.size() + proven.size();
+    }
+
+    @Override
+    public int proven() {
+        return proven.size();
+    }
+
+    @Override
+    public int peak() {
+        return need.peak();
+    }
+
+    @Override
+    public int needed() {
+        return need.estimate();
     }
 }

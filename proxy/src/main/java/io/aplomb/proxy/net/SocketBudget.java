@@ -15,11 +15,13 @@ public final class SocketBudget {
     private final LongAdder open = new LongAdder();
     private volatile long low = UNBOUNDED;
     private volatile long high = UNBOUNDED;
+    private volatile boolean shared = true;
 
     /**
      * @param descriptors that the process may have
      */
     public void configure(LoopTuning tuning, LongSupplier descriptors) {
+        shared = tuning.poolShared();
         low = share(tuning.poolLowPercent(), descriptors);
         high = share(tuning.poolHighPercent(), descriptors);
     }
@@ -41,6 +43,11 @@ public final class SocketBudget {
     /** Whether a connection that has become idle may be kept. */
     public boolean allowsIdle() {
         return low == UNBOUNDED || open.sum() <= low;
+    }
+
+    /** Whether loops take idle connections over from each other. */
+    public boolean sharesIdle() {
+        return shared;
     }
 
     /** Whether an idle connection has to go for each new one. */

@@ -62,6 +62,11 @@ public final class RunningProxies implements ProxyDirectory {
         return config;
     }
 
+    /** How many event loops there are. */
+    public int loops() {
+        return loops;
+    }
+
     public Collection<FrontendRuntime> frontends() {
         return frontends.values();
     }

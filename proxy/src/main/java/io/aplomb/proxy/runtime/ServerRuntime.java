@@ -11,6 +11,7 @@ import io.aplomb.proxy.health.LiveFailures;
 import io.aplomb.proxy.health.ServerHealth;
 import io.aplomb.proxy.health.ServerState;
 import io.aplomb.sample.facts.ServerFacts;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private final Gauge sessions = new Gauge();
     private final Gauge idleConnections = new Gauge();
     private final Gauge usedConnections = new Gauge();
+    private final LoopPools pools;
     private final Rate sessionRate;
     private final WaitQueue queue = new WaitQueue();
     private final ServerHealth health;
@@ -59,6 +61,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         this.backend = backend;
         this.counters = new Counters(loops);
         this.times = new StepTimes(loops);
+        this.pools = new LoopPools(loops);
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.endpoint = config.endpoint();
         this.tls = config.tls();
@@ -183,6 +186,15 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     /** Open connections with a request, over all loops. */
     public Gauge usedConnections() {
         return usedConnections;
+    }
+
+    public LoopPools pools() {
+        return pools;
+    }
+
+    /** A figure of need over all loops. TCP has no pools: there it is the most that were in use. */
+    public int connectionDemand(ToIntFunction<PoolFigures> figure) {
+        return backend.isHttp() ? pools.each(figure).sum() : usedConnections.maximum();
     }
 
     public Rate sessionRates() {

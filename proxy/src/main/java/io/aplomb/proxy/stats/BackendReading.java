@@ -10,6 +10,7 @@ import io.aplomb.proxy.persist.ServerCookie;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.Counters;
+import io.aplomb.proxy.runtime.PoolFigures;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -78,11 +79,12 @@ final class BackendReading {
 
     private static void connections(ServerRuntime server, StatsRow.Builder row) {
         int idle = server.idleConnections().current();
+        int proven = server.pools().each(PoolFigures::proven).sum();
         row.put(Column.SRV_ICUR, idle)
-                .put(Column.IDLE_CONN_CUR, idle)
-                .put(Column.SAFE_CONN_CUR, 0)
+                .put(Column.IDLE_CONN_CUR, Math.max(0, idle - proven))
+                .put(Column.SAFE_CONN_CUR, proven)
                 .put(Column.USED_CONN_CUR, server.usedConnections().current())
-                .put(Column.NEED_CONN_EST, server.usedConnections().maximum());
+                .put(Column.NEED_CONN_EST, server.connectionDemand(PoolFigures::needed));
     }
 
     private static StatsRow.Builder health(

@@ -37,14 +37,14 @@ class RunQueueTest {
 
     @Test
     void run_withADepth_sendsAfterEachBatch() {
-        queue.configure(new LoopTuning(false, 0, 2, false, false, Profiling.OFF, 100, 100));
+        queue.configure(new LoopTuning(false, 0, 2, false, false, Profiling.OFF, 100, 100, true));
         round(5, 0);
         assertThat(done).hasToString("01|23|4");
     }
 
     @Test
     void run_withLowLatency_putsLongTransfersBehindNewConnectionsAndRequests() {
-        queue.configure(new LoopTuning(false, 0, 0, true, false, Profiling.OFF, 100, 100));
+        queue.configure(new LoopTuning(false, 0, 0, true, false, Profiling.OFF, 100, 100, true));
         assertThat(queue.isActive()).isTrue();
         queue.assign(0, RunQueue.Kind.SERVER_IO, new Task(-5));
         IntStream.range(0, Task.BULK_EVENTS).forEach(_ -> round(2, 0));

@@ -322,6 +322,7 @@ final class LoadedTlsContextsTest {
                 0,
                 -1,
                 -1,
+                0,
                 5000,
                 0,
                 null,

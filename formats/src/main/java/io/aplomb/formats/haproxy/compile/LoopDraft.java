@@ -15,6 +15,7 @@ final class LoopDraft {
     private int depth;
     private boolean lowLatency;
     private boolean prioritized;
+    private boolean shared = LoopTuning.DEFAULT.poolShared();
     private LoopTuning.Profiling profiling = LoopTuning.DEFAULT.profiling();
     private int lowPercent = LoopTuning.DEFAULT.poolLowPercent();
     private int highPercent = LoopTuning.DEFAULT.poolHighPercent();
@@ -29,6 +30,7 @@ final class LoopDraft {
         on(registry, "tune.maxpollevents", (line, loops) -> loops.maxPollEvents = events(line));
         on(registry, "tune.runqueue-depth", (line, loops) -> loops.depth = events(line));
         on(registry, "tune.sched.low-latency", (line, loops) -> loops.lowLatency = isOn(line));
+        on(registry, "tune.idle-pool.shared", (line, loops) -> loops.shared = isOn(line));
         on(registry, "tune.pool-low-fd-ratio", (line, loops) -> loops.lowPercent = percent(line));
         on(registry, "tune.pool-high-fd-ratio", (line, loops) -> loops.highPercent = percent(line));
         on(
@@ -72,6 +74,7 @@ final class LoopDraft {
                 prioritized,
                 profiling,
                 lowPercent,
-                highPercent);
+                highPercent,
+                shared);
     }
 }

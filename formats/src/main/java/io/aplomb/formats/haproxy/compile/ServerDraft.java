@@ -35,6 +35,7 @@ final class ServerDraft {
     int maxQueue;
     int maxReuse = -1;
     int poolMaxConn = -1;
+    int poolLowConn;
     long poolPurgeDelayMs = 5_000;
     long slowStartMs;
     @Nullable String cookie;
@@ -79,6 +80,7 @@ final class ServerDraft {
         maxQueue = defaults.maxQueue;
         maxReuse = defaults.maxReuse;
         poolMaxConn = defaults.poolMaxConn;
+        poolLowConn = defaults.poolLowConn;
         poolPurgeDelayMs = defaults.poolPurgeDelayMs;
         slowStartMs = defaults.slowStartMs;
         cookie = defaults.cookie;
@@ -126,6 +128,7 @@ final class ServerDraft {
                 maxQueue,
                 maxReuse,
                 poolMaxConn,
+                poolLowConn,
                 poolPurgeDelayMs,
                 slowStartMs,
                 cookie,

@@ -116,6 +116,10 @@ final class ServerParameters {
         registry.on("maxconn", (line, server) -> server.maxConn = connections(line));
         registry.on("minconn", (line, server) -> server.minConn = connections(line));
         registry.on("maxqueue", (line, server) -> server.maxQueue = connections(line));
+        registry.on(
+                "pool-low-conn",
+                (line, server) ->
+                        server.poolLowConn = line.integer("a number", 0, Integer.MAX_VALUE));
         registry.on("max-reuse", (line, server) -> server.maxReuse = line.signed("a number"));
         registry.on(
                 "pool-max-conn", (line, server) -> server.poolMaxConn = line.signed("a number"));
