@@ -76,11 +76,6 @@ public final class BodyReader {
         };
     }
 
-    /** Bytes found so far, by {@link #scan} with framing, by {@link #nextData} without. */
-    public long takenBytes() {
-        return taken;
-    }
-
     /** What was found so far counts as in a dialect: see {@link HtxSizes}. */
     public long countedBytes(Dialect dialect) {
         return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY ? chunks.htxBytes() : taken;
@@ -94,6 +89,16 @@ public final class BodyReader {
     /** Why a call returned {@link #ERROR}, else null. */
     public @Nullable Violation violation() {
         return kind == BodyKind.CHUNKED ? chunks.violation() : null;
+    }
+
+    /**
+     * Checks what has come of a body of which nothing was taken yet. The next {@link #scan} goes on
+     * where this stopped.
+     *
+     * @return false if it is malformed
+     */
+    public boolean lookAhead(ByteBuf in) {
+        return kind != BodyKind.CHUNKED || chunks.lookAhead(in);
     }
 
     /**

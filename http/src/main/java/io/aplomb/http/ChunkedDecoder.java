@@ -85,6 +85,9 @@ public final class ChunkedDecoder {
     private long payloadBytes;
     private @Nullable StringBuilder trailers;
 
+    /** Checked already, and still to be given out by {@link #scan}. */
+    private int aheadBytes;
+
     /** Begins a body. */
     public void begin(Compliance mode) {
         state = State.SIZE_FIRST;
@@ -97,11 +100,13 @@ public final class ChunkedDecoder {
         trailerBytes = 0;
         trailerCount = 0;
         payloadBytes = 0;
+        aheadBytes = 0;
         trailers = null;
     }
 
     /** Keeps the trailers of this body, which are otherwise dropped by {@link #nextData}. */
     public void keepTrailers() {
+        forgetLookAhead();
         trailers = new StringBuilder();
     }
 
@@ -111,7 +116,7 @@ public final class ChunkedDecoder {
     }
 
     public boolean isFinished() {
-        return state == State.FINISHED;
+        return state == State.FINISHED && aheadBytes == 0;
     }
 
     /** Why a call returned {@link #ERROR}, else null. */
@@ -122,7 +127,8 @@ public final class ChunkedDecoder {
     /** See {@link HtxSizes}; a trailer is taken to have one space after its colon. */
     long htxBytes() {
         // The CR of the last line stands for the end mark.
-        return payloadBytes + (isFinished() ? trailerBytes - trailerCount * ": \r".length() : 0);
+        return payloadBytes
+                + (state == State.FINISHED ? trailerBytes - trailerCount * ": \r".length() : 0);
     }
 
     /** Payload bytes seen so far, without framing. */
@@ -137,20 +143,35 @@ public final class ChunkedDecoder {
      *     next call. {@link #ERROR} if the body is malformed
      */
     public int scan(ByteBuf in) {
+        int count = lookAhead(in) ? aheadBytes : ERROR;
+        aheadBytes = 0;
+        return count;
+    }
+
+    /** See {@link BodyReader#lookAhead}. */
+    boolean lookAhead(ByteBuf in) {
         int from = in.readerIndex();
         int end = in.writerIndex();
-        int at = from;
+        int at = from + aheadBytes;
         while (at < end && state != State.FINISHED) {
             if (state == State.DATA) {
                 at += takeData(end - at);
             } else {
                 at = framing(in, at, end);
                 if (at < 0) {
-                    return ERROR;
+                    return false;
                 }
             }
         }
-        return state == State.FAILED ? ERROR : at - from;
+        aheadBytes = at - from;
+        return state != State.FAILED;
+    }
+
+    /** What was looked at has to be read anew if its framing is to be taken off. */
+    private void forgetLookAhead() {
+        if (aheadBytes > 0) {
+            begin(compliance);
+        }
     }
 
     /**
@@ -161,6 +182,7 @@ public final class ChunkedDecoder {
      *     if it is malformed
      */
     public int nextData(ByteBuf in) {
+        forgetLookAhead();
         int at = in.readerIndex();
         int end = in.writerIndex();
         while (at < end && state != State.DATA && state != State.FINISHED) {

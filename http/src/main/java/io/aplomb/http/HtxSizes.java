@@ -33,6 +33,18 @@ public final class HtxSizes {
                 + END_MARK_BYTES;
     }
 
+    /** Of response heads as they are sent. */
+    public static int ofResponseHeads(String heads) {
+        return heads.lines().mapToInt(HtxSizes::ofLine).sum();
+    }
+
+    private static int ofLine(String line) {
+        if (line.isEmpty()) {
+            return END_MARK_BYTES;
+        }
+        return (line.startsWith("HTTP/") ? START_PREFIX_BYTES : 0) + line.length() - ": ".length();
+    }
+
     /** What a head counts as in its dialect: that, or its bytes on the wire. */
     public static int counted(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY ? ofHead(head) : head.encodedBytes();

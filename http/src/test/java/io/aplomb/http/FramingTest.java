@@ -47,7 +47,7 @@ class FramingTest {
         assertThat(body.isCompleteAtClose()).isFalse();
         assertThat(body.scan(bytes("!!GET /"))).isEqualTo(2);
         assertThat(body.isFinished()).isTrue();
-        assertThat(body.takenBytes()).isEqualTo(7);
+        assertThat(body.countedBytes(Dialect.HAPROXY)).isEqualTo(7);
         assertThat(body.scan(bytes("GET /"))).isZero();
     }
 
@@ -89,5 +89,20 @@ class FramingTest {
 
     private static ByteBuf bytes(String text) {
         return Unpooled.copiedBuffer(text, StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void lookAhead_chunksInPieces_areGivenOutOnceAndWhole() {
+        BodyReader body = new BodyReader();
+        body.begin(BodyKind.CHUNKED, 0, Compliance.STRICT);
+        ByteBuf in = Unpooled.buffer().writeBytes("2\r\na".getBytes(StandardCharsets.US_ASCII));
+        assertThat(body.lookAhead(in)).isTrue();
+        in.writeBytes("b\r\n0\r\n\r\nGET".getBytes(StandardCharsets.US_ASCII));
+        assertThat(body.lookAhead(in)).isTrue();
+        assertThat(body.isFinished()).isFalse();
+
+        assertThat(body.scan(in)).isEqualTo(12);
+        assertThat(body.isFinished()).isTrue();
+        assertThat(body.knownPayloadBytes()).isEqualTo(2);
     }
 }

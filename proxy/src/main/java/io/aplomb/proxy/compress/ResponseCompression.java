@@ -13,6 +13,7 @@ import io.aplomb.proxy.stream.Stream;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -181,7 +182,7 @@ public final class ResponseCompression {
         if (algorithm != Algorithm.IDENTITY) {
             stream.count(Counter.COMPRESSOR_OUT, size);
         }
-        String line = Integer.toHexString(size) + "\r\n";
+        String line = Integer.toHexString(size).toUpperCase(Locale.ROOT) + "\r\n";
         int start = SIZE_BYTES - line.length();
         int _ = out.setCharSequence(start, line, StandardCharsets.US_ASCII);
         out.readerIndex(start).writeShort(CRLF);

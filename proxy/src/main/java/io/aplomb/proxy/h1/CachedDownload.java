@@ -96,6 +96,7 @@ final class CachedDownload {
         stream.timers().queueDone(stream.monotonicNs());
         stream.timers().connectDone(stream.monotonicNs());
         stream.responseArrived();
+        stream.figures().countHead(head);
         byte[] beginning = body.segments().isEmpty() ? new byte[0] : body.segments().getFirst();
         stream.responseBody(new CopiedPayload(beginning, true, head.contentLength()));
         if (compression != null) {
@@ -110,15 +111,17 @@ final class CachedDownload {
         clientKeeps = exchange.keepsClient() && !MessageHeads.isClosedByRule(head, stream);
         MessageHeads.forClient(head, clientKeeps, stream.requestBuffer().minorVersion());
         MessageHeads.spellForClient(head, stream);
+        stream.figures().headFollows(head.encodedBytes());
         exchange.session().services().begun(stream);
         exchange.responseBegins();
         ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes());
         head.encodeTo(out);
-        stream.figures().headFollows(out.readableBytes());
+
         exchange.writeToClient(out);
     }
 
     private void send(ByteBuf segment) {
+        stream.figures().count(segment.readableBytes());
         if (compressing) {
             compressor().take(segment, segment.readableBytes());
             exchange.writeToClient(Check.present(compressor().flush(), "compressed segment"));

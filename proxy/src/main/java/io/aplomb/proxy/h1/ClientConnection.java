@@ -412,7 +412,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 unfinished.malformed(parser.violation());
             }
             case COMPLETE -> {
-                int refusal = MessageHeads.refusal(requestHead, bytes, stream);
+                int refusal = exchange.upload().admit(requestHead, bytes, stream);
                 if (refusal != 0) {
                     unfinished.refused(refusal);
                     return false;

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.h1;
 
 import io.aplomb.http.HttpHead;
+import io.aplomb.http.HtxSizes;
 import io.aplomb.proxy.stream.Stream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,6 +18,7 @@ final class EarlyAnswers {
         HttpHead request = stream.requestHead();
         if (hints != null && request != null && request.minorVersion() > 0) {
             ByteBuf out = Unpooled.wrappedBuffer(hints.getBytes(StandardCharsets.ISO_8859_1));
+            stream.figures().count(HtxSizes.ofResponseHeads(hints));
             exchange.writeToClient(out);
             exchange.client().flush();
         }

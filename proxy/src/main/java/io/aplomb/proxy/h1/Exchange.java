@@ -3,7 +3,6 @@ package io.aplomb.proxy.h1;
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.Compliance;
-import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HtxSizes;
 import io.aplomb.model.proxy.Proxy;
@@ -148,7 +147,7 @@ final class Exchange implements Dispatch.Owner {
 
     // ---- the request
 
-    /** Its head is complete. */
+    /** Its head is complete, and its upload has begun. */
     void begin(boolean first) {
         firstOnConnection = first;
         unreadBodyLeft = false;
@@ -161,8 +160,6 @@ final class Exchange implements Dispatch.Owner {
         figures.requestNumber(stream.world().nextRequestNumber());
         HopFields.received(head);
         figures.addFromClient(HtxSizes.counted(head));
-        upload.begin(
-                Framing.ofRequest(head), head.contentLength(), MessageHeads.compliance(stream));
 
         runRules();
     }
@@ -253,7 +250,7 @@ final class Exchange implements Dispatch.Owner {
     }
 
     private void continueWithBody() {
-        if (MessageHeads.hasMalformedChunks(request(), client.input(), stream)) {
+        if (!upload.beginsWell(client.input())) {
             answer(ErrorKind.BAD_REQUEST);
             return;
         }

@@ -2,7 +2,6 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.http.Authority;
 import io.aplomb.http.BodyKind;
-import io.aplomb.http.BodyReader;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
@@ -14,9 +13,7 @@ import io.aplomb.model.proxy.GlobalSettings;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.Stream;
-import io.netty.buffer.ByteBuf;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /** What a proxy changes in the heads that pass it: RFC 9110 section 7.6.1, RFC 9112 section 9. */
 final class MessageHeads {
@@ -31,10 +28,7 @@ final class MessageHeads {
     }
 
     /** The status by which a well-formed request is refused before any rule, 0 for none. */
-    static int refusal(HttpHead request, ByteBuf rest, Stream stream) {
-        if (hasMalformedChunks(request, rest, stream)) {
-            return 400;
-        }
+    static int refusal(HttpHead request, Stream stream) {
         if (Upgrades.isWebSocket(request) && !request.contains(Upgrades.WEBSOCKET_KEY)) {
             return 400;
         }
@@ -47,23 +41,6 @@ final class MessageHeads {
                             default -> false;
                         };
         return ambiguous && !allowances(stream).payloadWithAnyMethod() ? 413 : 0;
-    }
-
-    /**
-     * See {@link #beginsMalformed}; for a request of HTTP/1.1, none of whose body was passed on
-     * yet.
-     */
-    static boolean hasMalformedChunks(HttpHead request, @Nullable ByteBuf rest, Stream stream) {
-        return request.isChunked()
-                && request.majorVersion() == 1
-                && rest != null
-                && beginsMalformed(new BodyReader(), rest, compliance(stream));
-    }
-
-    /** Whether the chunks that came with a head are wrong already: then the head goes nowhere. */
-    static boolean beginsMalformed(BodyReader scratch, ByteBuf chunks, Compliance compliance) {
-        scratch.begin(BodyKind.CHUNKED, 0, compliance);
-        return scratch.scan(chunks) == BodyReader.ERROR;
     }
 
     private static GlobalSettings.Http1 allowances(Stream stream) {

@@ -3,6 +3,7 @@ package io.aplomb.proxy.h1;
 import io.aplomb.http.BodyKind;
 import io.aplomb.http.BodyReader;
 import io.aplomb.http.Compliance;
+import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.proxy.mirror.RequestCopy;
 import io.aplomb.proxy.reply.ErrorKind;
@@ -33,12 +34,35 @@ final class RequestUpload {
         this.replayLimitBytes = replayLimitBytes;
     }
 
+    /**
+     * Begins the body of a request, with what came of it with the head.
+     *
+     * @return the status by which the request is refused before any rule, 0 for none
+     */
+    int admit(HttpHead request, ByteBuf rest, Stream stream) {
+        int refusal = MessageHeads.refusal(request, stream);
+        if (refusal != 0) {
+            return refusal;
+        }
+        begin(Framing.ofRequest(request), request.contentLength(), MessageHeads.compliance(stream));
+        if (request.majorVersion() == 1 && !beginsWell(rest)) {
+            begin(BodyKind.NONE, 0, Compliance.STRICT);
+            return ErrorKind.BAD_REQUEST.status();
+        }
+        return 0;
+    }
+
     void begin(BodyKind kind, long length, Compliance compliance) {
         body.begin(kind, length, compliance);
         countedBytes = 0;
         maxPayloadBytes = 0;
         refused = false;
         recording = true;
+    }
+
+    /** Whether what has come is well-formed; before any of it is passed on. */
+    boolean beginsWell(@Nullable ByteBuf in) {
+        return in == null || body.lookAhead(in);
     }
 
     /** Bounds the payload, with 0 not at all; false when it is announced to be longer. */

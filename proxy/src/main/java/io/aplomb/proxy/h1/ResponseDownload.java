@@ -9,7 +9,6 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
-import io.aplomb.http.HtxSizes;
 import io.aplomb.http.Upgrades;
 import io.aplomb.model.proxy.RetryCondition;
 import io.aplomb.proxy.cache.BodyRecorder;
@@ -224,6 +223,10 @@ final class ResponseDownload {
             return true;
         }
         dispatch.answered(head);
+        body.begin(
+                Framing.ofResponse(head, stream.requestBuffer().methodToken()),
+                Math.max(0, head.contentLength()),
+                compliance());
         if (isUnusable(server, in)) {
             over = true;
             exchange.answer(ErrorKind.BAD_RESPONSE);
@@ -244,14 +247,7 @@ final class ResponseDownload {
     private boolean isUnusable(ServerConnection server, ByteBuf in) {
         return head.status() == SWITCHING_PROTOCOLS
                 ? !Upgrades.isAgreed(stream.requestBuffer(), head)
-                : head.isChunked()
-                        && !server.isStream()
-                        && framing() == BodyKind.CHUNKED
-                        && MessageHeads.beginsMalformed(body, in, compliance());
-    }
-
-    private BodyKind framing() {
-        return Framing.ofResponse(head, stream.requestBuffer().methodToken());
+                : !server.isStream() && !body.lookAhead(in);
     }
 
     /** Passes over a response that is tried again: whether its connection can be used on. */
@@ -261,7 +257,7 @@ final class ResponseDownload {
         }
         ServerConnection server = exchange.server();
         ByteBuf in = Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER);
-        body.begin(framing(), Math.max(0, head.contentLength()), compliance());
+
         in.skipBytes(Math.max(0, body.scan(in)));
         server.releaseConsumedInput();
         return body.isFinished()
@@ -290,8 +286,7 @@ final class ResponseDownload {
             stream.countServer(Counter.REQUESTS);
             stream.countServer(Counter.ofStatus(head.status()));
         }
-        BodyKind kind = framing();
-        body.begin(kind, Math.max(0, head.contentLength()), compliance());
+        BodyKind kind = body.kind();
         serverKeeps =
                 head.isPersistent()
                         && !closeAsked
@@ -302,7 +297,8 @@ final class ResponseDownload {
             stream.bindToServer();
         }
         HopFields.received(head);
-        countReceivedHead();
+        stream.figures().countHead(head);
+        countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
         if (late && endedByContentRules()) {
             return;
         }
@@ -375,11 +371,11 @@ final class ResponseDownload {
         // A server may send any number: for a client that does not read they would pile up.
         if (request != null && request.minorVersion() > 0 && exchange.client().isWritable()) {
             HopFields.received(head);
-            countReceivedHead();
+            stream.figures().countHead(head);
             MessageHeads.forInterim(head);
             MessageHeads.spellForClient(head, stream);
             ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes());
-            encodeHead(out);
+            head.encodeTo(out);
             exchange.writeToClient(out);
             exchange.client().flush();
         }
@@ -408,6 +404,7 @@ final class ResponseDownload {
             MessageHeads.forClient(head, clientKeeps, clientMinor);
         }
         MessageHeads.spellForClient(head, stream);
+        stream.figures().headFollows(head.encodedBytes());
         exchange.session().services().begun(stream);
         exchange.responseBegins();
         if (head.majorVersion() == 2 && !discarding) {
@@ -415,25 +412,11 @@ final class ResponseDownload {
         }
         int extra = Math.min(in.readableBytes(), COPY_LIMIT_BYTES);
         ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes() + extra);
-        encodeHead(out);
-        stream.figures().headFollows(out.readableBytes());
+        head.encodeTo(out);
+
         pumpBody(server, in, out);
         if (kind == BodyKind.TUNNEL && !over) {
             exchange.becomeTunnel();
-        }
-    }
-
-    /** HAProxy counts a head as it came from the server, not as it goes to the client. */
-    private void countReceivedHead() {
-        if (head.dialect() == Dialect.HAPROXY) {
-            stream.figures().addToClient(HtxSizes.ofHead(head));
-        }
-    }
-
-    private void encodeHead(ByteBuf out) {
-        head.encodeTo(out);
-        if (head.dialect() == Dialect.HAPROXY) {
-            stream.figures().addToClient(-out.readableBytes());
         }
     }
 
@@ -517,8 +500,13 @@ final class ResponseDownload {
         bodyPassed(server, in, from);
     }
 
-    /** Shows what was consumed from that index on to the caches that store the response. */
+    private void countBody(long unreadBytes) {
+        stream.figures().countBody(body.countedBytes(Dialect.HAPROXY) + unreadBytes);
+    }
+
+    /** Counts what was consumed from that index on, and shows it to the caches that store it. */
     private void record(ByteBuf in, int from) {
+        countBody(0);
         CacheTransaction cache = stream.ruleState().cache();
         BodyRecorder recorder = cache == null ? null : cache.recorder();
         if (recorder != null) {
@@ -570,9 +558,6 @@ final class ResponseDownload {
             server.resumeReading();
             exchange.armTimers();
             return;
-        }
-        if (!compressing && !discarding) {
-            stream.figures().addToClient(body.countedBytes(head.dialect()) - body.takenBytes());
         }
 
         exchange.responseDone(serverKeeps, clientKeeps);

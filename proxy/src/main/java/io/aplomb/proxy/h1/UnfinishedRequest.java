@@ -3,7 +3,6 @@ package io.aplomb.proxy.h1;
 import io.aplomb.http.Dialect;
 import io.aplomb.http.Violation;
 import io.aplomb.proxy.reply.ErrorKind;
-import io.aplomb.proxy.reply.PreparedReply;
 import io.aplomb.proxy.reply.Replies;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.stream.Stream;
@@ -43,7 +42,7 @@ final class UnfinishedRequest {
             exchange.client().resetMalformed();
             return;
         }
-        reply(Replies.beforeRequest(status, stream));
+        exchange.reply(Replies.beforeRequest(status, stream));
     }
 
     /** The rest did not come in time. */
@@ -54,7 +53,7 @@ final class UnfinishedRequest {
         }
         stream.countFrontend(Counter.REQUESTS);
         countInput();
-        reply(ErrorKind.REQUEST_TIMEOUT.answer(stream, false));
+        exchange.reply(ErrorKind.REQUEST_TIMEOUT.answer(stream, false));
     }
 
     /** The client has finished sending, and may still read why it gets nothing. */
@@ -66,7 +65,7 @@ final class UnfinishedRequest {
         }
         stream.countFrontend(Counter.REQUESTS);
         countInput();
-        reply(ErrorKind.REQUEST_ABORTED.answer(stream, false));
+        exchange.reply(ErrorKind.REQUEST_ABORTED.answer(stream, false));
     }
 
     /** The client went away. */
@@ -81,24 +80,13 @@ final class UnfinishedRequest {
         }
     }
 
-    /** HAProxy counts no bytes, in either direction, before a head is whole. */
-    private boolean isCounted() {
-        return stream.requestBuffer().dialect() != Dialect.HAPROXY;
-    }
-
+    /** HAProxy counts no bytes before a head is whole. */
     private void countInput() {
         int bytes = exchange.client().bufferedBytes();
-        if (isCounted()) {
+        if (stream.requestBuffer().dialect() != Dialect.HAPROXY) {
             stream.figures().addFromClient(bytes);
         } else if (bytes > 0) {
             stream.figures().heard();
         }
-    }
-
-    private void reply(PreparedReply reply) {
-        if (!isCounted()) {
-            stream.figures().addToClient(-reply.bytes().length);
-        }
-        exchange.reply(reply);
     }
 }

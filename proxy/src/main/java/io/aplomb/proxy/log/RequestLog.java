@@ -1,7 +1,6 @@
 package io.aplomb.proxy.log;
 
 import io.aplomb.http.Dialect;
-import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.LogSettings;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.proxy.stream.Stream;
@@ -33,16 +32,8 @@ public final class RequestLog {
      */
     public void begun(Stream stream) {
         if (isEarly(stream)) {
-            HttpHead response = stream.responseHead();
-            // In HAProxy's dialect the head was counted when it came.
-            int headBytes =
-                    response == null || response.dialect() == Dialect.HAPROXY
-                            ? 0
-                            : response.encodedBytes();
             stream.figures().early(true);
-            stream.figures().addToClient(headBytes);
             write(stream);
-            stream.figures().addToClient(-headBytes);
         }
     }
 

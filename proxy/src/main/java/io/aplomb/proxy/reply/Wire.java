@@ -2,12 +2,10 @@ package io.aplomb.proxy.reply;
 
 import io.aplomb.base.Check;
 import io.aplomb.http.BodyKind;
-import io.aplomb.http.Dialect;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
-import io.aplomb.http.HtxSizes;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.rules.ResponsePhases;
 import io.aplomb.proxy.stream.Stream;
@@ -47,7 +45,7 @@ final class Wire {
         }
         Framing.restore(head, FieldName.CONTENT_LENGTH, length);
         Framing.restore(head, FieldName.TRANSFER_ENCODING, coding);
-        int htxBytes = HtxSizes.ofHead(head);
+        stream.figures().countHead(head);
         boolean keeps = keep && !closes(head);
         boolean oldRequest = request != null && request.minorVersion() == 0;
         if (!keeps && head.minorVersion() > 0) {
@@ -66,11 +64,10 @@ final class Wire {
                         != BodyKind.NONE;
         ByteBuf out = Unpooled.buffer(head.encodedBytes() + body.length);
         head.encodeTo(out);
-        if (head.dialect() == Dialect.HAPROXY) {
-            stream.figures().addToClient(htxBytes - out.readableBytes());
-        }
+
         if (withBody) {
             out.writeBytes(body);
+            stream.figures().count(body.length);
         }
         byte[] bytes = new byte[out.readableBytes()];
         out.readBytes(bytes);

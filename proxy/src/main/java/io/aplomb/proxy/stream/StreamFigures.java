@@ -1,5 +1,8 @@
 package io.aplomb.proxy.stream;
 
+import io.aplomb.http.Dialect;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HtxSizes;
 import io.aplomb.model.proxy.CookiePersistence;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.proxy.runtime.BackendRuntime;
@@ -7,7 +10,13 @@ import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.sample.facts.LogFacts;
 import org.jspecify.annotations.Nullable;
 
-/** The figures of a stream as its log line tells them (manual 8.2 to 8.5). */
+/**
+ * The figures of a stream as its log line tells them (manual 8.2 to 8.5).
+ *
+ * <p>A response has two sizes: what is {@linkplain #written written} to the client, and what
+ * HAProxy {@linkplain #count counts}, which is the message as it came, before rules and
+ * compression, in {@link HtxSizes}. The dialect says which one is told.
+ */
 public final class StreamFigures implements LogFacts {
 
     private static final String NO_SERVER = "<NOSRV>";
@@ -19,6 +28,9 @@ public final class StreamFigures implements LogFacts {
     private int status = -1;
     private int serverStatus = -1;
     private long bytesToClient;
+    private int unwrittenHeadBytes;
+    private long countedBytes;
+    private long countedBodyBytes;
     private long bytesFromClient;
     private boolean heard;
     private int retries;
@@ -45,6 +57,9 @@ public final class StreamFigures implements LogFacts {
         status = -1;
         serverStatus = -1;
         bytesToClient = 0;
+        unwrittenHeadBytes = 0;
+        countedBytes = 0;
+        countedBodyBytes = 0;
         bytesFromClient = 0;
         retries = 0;
         redispatched = false;
@@ -69,9 +84,24 @@ public final class StreamFigures implements LogFacts {
         serverStatus = code;
     }
 
-    /** Bytes handed to the client's side, heads included. */
+    /** Bytes of a TCP session or a tunnel, which have one size. */
     public void addToClient(long bytes) {
         bytesToClient += bytes;
+        countedBytes += bytes;
+    }
+
+    /** A part of a response has come, or was made here. */
+    public void count(int bytes) {
+        countedBytes += bytes;
+    }
+
+    public void countHead(HttpHead head) {
+        count(HtxSizes.ofHead(head));
+    }
+
+    /** So much has come of a server's body, all in all. */
+    public void countBody(long totalBytes) {
+        countedBodyBytes = totalBytes;
     }
 
     /** Something came from the client that is not counted. */
@@ -90,12 +120,14 @@ public final class StreamFigures implements LogFacts {
     /** The next bytes {@linkplain #written written} are the final head, of this size. */
     public void headFollows(int headBytes) {
         bodyBytesToClient = -headBytes;
+        unwrittenHeadBytes = headBytes;
     }
 
     /** Bytes of an HTTP response, as they go on the wire. */
     public void written(int bytes) {
         bytesToClient += bytes;
         bodyBytesToClient += bytes;
+        unwrittenHeadBytes = 0;
     }
 
     @Override
@@ -245,7 +277,10 @@ public final class StreamFigures implements LogFacts {
 
     @Override
     public long bytesToClient() {
-        return bytesToClient;
+        if (stream.requestBuffer().dialect() == Dialect.HAPROXY) {
+            return countedBytes + countedBodyBytes;
+        }
+        return bytesToClient + unwrittenHeadBytes;
     }
 
     @Override
