@@ -124,7 +124,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Whether it is one stream of an HTTP/2 connection, for one request. */
     boolean isStream() {
-        return channel().parent() != null;
+        return channel() instanceof StreamChannel;
     }
 
     /** Whether it can carry another request as far as the connection itself tells. */

@@ -1,20 +1,14 @@
 package io.aplomb.proxy.h2;
 
 import io.aplomb.base.Check;
+import io.aplomb.proxy.net.VirtualChannel;
 import io.aplomb.proxy.session.EndOfOutput;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelMetadata;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.ChannelPromise;
-import io.netty.channel.DefaultChannelConfig;
-import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,27 +18,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Towards a client it carries one stream after the other, like a connection that is kept alive.
  */
-public final class StreamChannel extends AbstractChannel {
-
-    private static final ChannelMetadata METADATA = new ChannelMetadata(false);
+public final class StreamChannel extends VirtualChannel {
 
     private final Multiplexer connection;
-    private final ChannelConfig config =
-            new DefaultChannelConfig(this) {
-                @Override
-                protected void autoReadCleared() {
-                    paused = true;
-                }
-            };
+
     private @Nullable FramedStream stream;
-    private boolean open = true;
-    private boolean paused;
 
     private StreamChannel(Multiplexer connection, Channel socket) {
-        super(socket, socket.id());
+        super(socket);
         this.connection = connection;
-        config.setAllocator(socket.alloc());
-        config.setWriteBufferWaterMark(socket.config().getWriteBufferWaterMark());
     }
 
     /** A new one, registered with the connection's loop. */
@@ -89,7 +71,7 @@ public final class StreamChannel extends AbstractChannel {
     }
 
     boolean isReading() {
-        return open && !paused;
+        return isOpen() && !isPaused();
     }
 
     void resumeWriting() {
@@ -98,16 +80,15 @@ public final class StreamChannel extends AbstractChannel {
 
     /** Ends the handler's work here and now; of a close alone it would hear in a later task. */
     void abort() {
-        if (open) {
+        if (isOpen()) {
             pipeline().fireExceptionCaught(new Reset());
             ChannelFuture _ = close();
         }
     }
 
     @Override
-    protected void doBeginRead() {
-        if (paused) {
-            paused = false;
+    protected void onPauseChanged() {
+        if (!isPaused()) {
             eventLoop().execute(this::deliver);
         }
     }
@@ -136,7 +117,7 @@ public final class StreamChannel extends AbstractChannel {
         FramedStream carried = Check.present(stream, "stream");
         try {
             // Sending may close the channel, which empties the buffer.
-            while (open && !written.isEmpty() && carried.send(written.current())) {
+            while (isOpen() && !written.isEmpty() && carried.send(written.current())) {
                 written.remove();
             }
         } catch (RuntimeException bug) {
@@ -147,68 +128,12 @@ public final class StreamChannel extends AbstractChannel {
     }
 
     @Override
-    protected void doClose() {
-        open = false;
+    protected void onClosed() {
         if (stream != null) {
             stream.channelClosed();
         }
         connection.channelClosed(this);
         connection.writer().flushSoon();
-    }
-
-    @Override
-    public ChannelConfig config() {
-        return config;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public boolean isActive() {
-        return open;
-    }
-
-    @Override
-    public ChannelMetadata metadata() {
-        return METADATA;
-    }
-
-    @Override
-    protected boolean isCompatible(EventLoop loop) {
-        return loop == parent().eventLoop();
-    }
-
-    @Override
-    protected SocketAddress localAddress0() {
-        return parent().localAddress();
-    }
-
-    @Override
-    protected SocketAddress remoteAddress0() {
-        return parent().remoteAddress();
-    }
-
-    @Override
-    protected void doBind(SocketAddress address) {
-        throw new IllegalStateException("a stream has the address of its connection");
-    }
-
-    @Override
-    protected void doDisconnect() {
-        doClose();
-    }
-
-    @Override
-    protected AbstractUnsafe newUnsafe() {
-        return new AbstractUnsafe() {
-            @Override
-            public void connect(SocketAddress remote, SocketAddress local, ChannelPromise promise) {
-                promise.tryFailure(new IllegalStateException("a stream is connected already"));
-            }
-        };
     }
 
     /** An everyday event, which needs no stack trace. */
