@@ -46,9 +46,12 @@ public final class Authority {
                     case "443" -> scheme.isEmpty() || scheme.equals("https");
                     default -> false;
                 };
-        // CONNECT needs its port; its Host field does not.
+        // CONNECT needs its port; its Host field in HTTP/1.1 does not.
         boolean done =
-                implied && (scheme.isEmpty() || replace(head, authority.substring(0, colon)));
+                implied
+                        && (scheme.isEmpty()
+                                ? head.majorVersion() == 1
+                                : replace(head, authority.substring(0, colon)));
         int host = head.hostIndex();
         if (done && host >= 0 && (!scheme.isEmpty() || head.value(host).equals(authority))) {
             head.setValueAt(

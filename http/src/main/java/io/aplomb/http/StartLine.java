@@ -90,6 +90,8 @@ final class StartLine {
             authorityOffset = 0;
             authorityLength = 0;
             rawEnd = 0;
+        } else if (method == HttpMethod.OPTIONS && isAbsolute() && pathAndQueryLength() == 0) {
+            setTarget("*"); // RFC 9112 section 3.2.4
         }
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.http;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -12,6 +13,9 @@ public final class Upgrades {
 
     /** RFC 6455 section 1.3. */
     private static final String WEBSOCKET_GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+    /** RFC 6455 section 4.1. */
+    private static final int KEY_BYTES = 16;
 
     private Upgrades() {}
 
@@ -35,7 +39,7 @@ public final class Upgrades {
         if (isH2c(response)) {
             return false;
         }
-        if (!isWebSocket(request)) {
+        if (!isWebSocket(request) || (request.majorVersion() == 2 && lacksKey(request))) {
             return request.isUpgrade();
         }
         // A client of HTTP/2 has not chosen the key, and cannot verify the answer.
@@ -43,6 +47,19 @@ public final class Upgrades {
                 ? response.firstValue(WEBSOCKET_ACCEPT)
                         .equals(acceptOf(request.firstValue(WEBSOCKET_KEY)))
                 : response.contains(WEBSOCKET_ACCEPT);
+    }
+
+    /**
+     * Whether it asks for a WebSocket without the key that HTTP/1.1 needs and HTTP/2 does without.
+     */
+    public static boolean lacksKey(HttpHead request) {
+        return isWebSocket(request) && !request.contains(WEBSOCKET_KEY);
+    }
+
+    /** A WebSocket key made of 128 random bits. */
+    public static String keyOf(long high, long low) {
+        return Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(KEY_BYTES).putLong(high).putLong(low).array());
     }
 
     /** What a server answers to a WebSocket key. */

@@ -54,6 +54,11 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> http2_framesAndLogLines_areHaproxys() throws IOException {
+        return tests("http2.txt");
+    }
+
+    @TestFactory
     Stream<DynamicTest> scenarios_ofSeveralFeatures_areHaproxys() throws IOException {
         return tests("scenarios.txt");
     }

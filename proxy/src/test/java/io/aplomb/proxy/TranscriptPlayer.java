@@ -62,7 +62,12 @@ final class TranscriptPlayer implements AutoCloseable {
             String text = words.length < 3 ? "" : unescaped(filled(words[2]));
             switch (words[1]) {
                 case "connects" -> connect(words[0]);
-                case "sends" -> wire(words[0]).send(text);
+                case "sends" ->
+                        wire(words[0])
+                                .send(
+                                        TranscriptFrames.isNotation(text)
+                                                ? TranscriptFrames.octets(text)
+                                                : text);
                 case "gets" -> expect(wire(words[0]), text);
                 case "finishes" -> wire(words[0]).finishSending();
                 case "closes" -> wire(words[0]).close();
@@ -107,7 +112,11 @@ final class TranscriptPlayer implements AutoCloseable {
                     .isEqualTo(octets);
             return;
         }
-        assertThat(wire.read(octets.length())).isEqualTo(octets);
+        if (TranscriptFrames.isNotation(octets)) {
+            TranscriptFrames.expect(wire, octets);
+        } else {
+            assertThat(wire.read(octets.length())).isEqualTo(octets);
+        }
         if (text.endsWith(CLOSED)) {
             wire.expectEnd();
         }

@@ -244,7 +244,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         } else if (event instanceof HandshakeError error) {
             stream.client().error(error.code(), error.text());
         } else if (event instanceof BadRequest how && phase == Phase.IDLE) {
-            unfinished.refused(400, how == BadRequest.RESET);
+            unfinished.withheld(how);
         }
     }
 

@@ -432,7 +432,10 @@ final class Exchange implements Dispatch.Owner {
                     case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;
                     case TARPIT -> ErrorKind.QUEUE_ABORTED;
                     case DISPATCHING -> dispatch.abortedHere();
-                    case AWAITING_RESPONSE -> ErrorKind.RESPONSE_ABORTED;
+                    case AWAITING_RESPONSE ->
+                            request().majorVersion() == 2
+                                    ? ErrorKind.CLIENT_ABORTED
+                                    : ErrorKind.RESPONSE_ABORTED;
                     case FORWARDING -> ErrorKind.CLIENT_ABORTED;
                 };
         endGone(kind);

@@ -39,6 +39,9 @@ final class HopFields {
 
     /** Before any rule sees a head. */
     static void received(HttpHead head) {
+        if (hasMadeChunks(head)) {
+            head.remove(FieldName.TRANSFER_ENCODING);
+        }
         if (head.isUpgrade() && head.isRequest() && Framing.ofRequest(head) != BodyKind.NONE) {
             head.dropUpgrade();
         }
@@ -61,6 +64,17 @@ final class HopFields {
         if (head.isRequest()) {
             keepOnlyTrailers(head);
         }
+    }
+
+    /** Puts back what {@link #received} has hidden from the rules, as the sender never said it. */
+    static void declareChunks(HttpHead head) {
+        if (hasMadeChunks(head)) {
+            Framing.restoreFields(head);
+        }
+    }
+
+    private static boolean hasMadeChunks(HttpHead head) {
+        return head.majorVersion() == 2 && head.isChunked();
     }
 
     /** The one word of TE that holds for all hops that keep trailers; gRPC asks for it. */

@@ -29,7 +29,7 @@ final class MessageHeads {
 
     /** The status by which a well-formed request is refused before any rule, 0 for none. */
     static int refusal(HttpHead request, Stream stream) {
-        if (Upgrades.isWebSocket(request) && !request.contains(Upgrades.WEBSOCKET_KEY)) {
+        if (request.majorVersion() == 1 && Upgrades.lacksKey(request)) {
             return 400;
         }
         // Servers of HTTP/1.0 may take such a body for the next request.
@@ -78,6 +78,7 @@ final class MessageHeads {
         if (keep == (head.minorVersion() == 0)) {
             head.add(FieldName.CONNECTION, keep ? "keep-alive" : "close");
         }
+        HopFields.declareChunks(head);
     }
 
     /** Sends a request's head that has the server's form already. */
@@ -91,14 +92,26 @@ final class MessageHeads {
                 Authority.followHost(head);
             }
         }
-        if (head.majorVersion() == 2 && !connection.isStream() && !stream.ruleState().isUriSet()) {
-            // HTTP/2 has no other form than the absolute one, which few servers expect.
-            head.useOriginForm();
+        if (head.majorVersion() == 2 && !connection.isStream()) {
+            translate(head, stream);
         }
         if (stream.backendConfig().http().adjustsCaseForServer()) {
             head.respell(allowances(stream).fieldCase());
         }
         connection.begin(head, stream);
+    }
+
+    /** From a client of HTTP/2 to a server of HTTP/1.1. */
+    private static void translate(HttpHead head, Stream stream) {
+        if (!stream.ruleState().isUriSet()) {
+            // HTTP/2 has no other form than the absolute one, which few servers expect.
+            head.useOriginForm();
+        }
+        if (Upgrades.lacksKey(head)) {
+            head.add(
+                    Upgrades.WEBSOCKET_KEY,
+                    Upgrades.keyOf(stream.world().nextRandom(), stream.world().nextRandom()));
+        }
     }
 
     /** {@code option h1-case-adjust-bogus-client}. */

@@ -403,6 +403,9 @@ final class ResponseDownload {
         if (kind != BodyKind.TUNNEL || head.status() == SWITCHING_PROTOCOLS) {
             MessageHeads.forClient(head, clientKeeps, clientMinor);
         }
+        if (!unchunking && !discarding) {
+            HopFields.declareChunks(head);
+        }
         MessageHeads.spellForClient(head, stream);
         stream.figures().headFollows(head.encodedBytes());
         exchange.session().services().begun(stream);
@@ -550,7 +553,7 @@ final class ResponseDownload {
                 clientKeeps
                         && !exchange.upload().isFinished()
                         && body.kind() != BodyKind.TUNNEL
-                        && server.isUsable()
+                        && server.isQuiet()
                         && !exchange.client().inputEnded();
         if (early) {
             // The server may take the rest of the body for a request, and the next one for its end.
@@ -573,9 +576,7 @@ final class ResponseDownload {
         }
         ServerConnection server = exchange.server();
         return request.dialect() == Dialect.HAPROXY
-                && request.majorVersion() == 1
                 && !request.expectsContinue()
-                && !server.isStream()
                 && ServerLease.applicationOf(server.server()) == null;
     }
 

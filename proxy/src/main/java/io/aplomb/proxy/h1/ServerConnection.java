@@ -129,7 +129,12 @@ final class ServerConnection extends ServerHandler {
 
     /** Whether it can carry another request as far as the connection itself tells. */
     boolean isUsable() {
-        return connected && !closed && !inputEnded && input == null && !isStream();
+        return isQuiet() && !isStream();
+    }
+
+    /** Whether it is open both ways and has nothing unread. */
+    boolean isQuiet() {
+        return connected && !closed && !inputEnded && input == null;
     }
 
     Channel channel() {

@@ -2,6 +2,7 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.http.Dialect;
 import io.aplomb.http.Violation;
+import io.aplomb.proxy.h2.BadRequest;
 import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.reply.Replies;
 import io.aplomb.proxy.runtime.Counter;
@@ -29,7 +30,21 @@ final class UnfinishedRequest {
         refused(status, stream.client().httpMajorVersion() == 2);
     }
 
-    void refused(int status, boolean byReset) {
+    /** A stream of HTTP/2 has passed none of it on. */
+    void withheld(BadRequest how) {
+        switch (how) {
+            case RESET -> refused(400, true);
+            case ANSWER -> refused(400, false);
+            case ABORTED -> {
+                stream.figures().heard();
+                stream.countFrontend(Counter.REQUESTS);
+                ErrorKind.REQUEST_ABORTED.record(stream);
+                exchange.finishLog();
+            }
+        }
+    }
+
+    private void refused(int status, boolean byReset) {
         if (stream.requestHead() == null) {
             stream.countFrontend(Counter.REQUESTS);
         }

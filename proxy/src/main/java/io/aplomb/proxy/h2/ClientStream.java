@@ -6,6 +6,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.proxy.session.EndOfOutput;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpScheme;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
@@ -16,12 +17,16 @@ final class ClientStream extends FramedStream {
     private final ClientStreams connection;
     private HttpMethod method = HttpMethod.OTHER;
     private boolean rejected;
+    private boolean schemeHttp;
 
     /** The request has no form in HTTP/1.1: its handler gets none of its bytes. */
     private boolean unfit;
 
     /** The handler is through with it, and would take further input for another request. */
     private boolean done;
+
+    /** Its head was no stream error. */
+    private boolean accepted;
 
     /** The channel is open only to bound the wait for the client's END_STREAM. */
     private boolean closesChannel;
@@ -35,11 +40,17 @@ final class ClientStream extends FramedStream {
         rejected = true;
     }
 
+    /** Without an authority the request's text does not tell. */
+    boolean isSchemeHttp() {
+        return schemeHttp;
+    }
+
     // ---- the request
 
     @Override
     void onHeaders(FieldBlock fields, boolean end) throws Http2Exception {
         super.onHeaders(fields, end);
+        accepted = true;
         if (unfit && !isClosed()) {
             channel()
                     .pipeline()
@@ -54,9 +65,10 @@ final class ClientStream extends FramedStream {
             return false;
         }
         method = RequestText.method(fields);
+        schemeHttp = HttpScheme.HTTP.name().equals(fields.get(FieldBlock.Pseudo.SCHEME));
         unfit = !RequestText.fitsRequestLine(fields);
         if (!unfit) {
-            RequestText.write(fields, connection.random(), incoming().buffer(fields.textBytes()));
+            RequestText.write(fields, incoming().buffer(fields.textBytes()));
         }
         incoming().beginBody(RequestText.body(fields, end), fields.contentLength());
         return true;
@@ -139,7 +151,7 @@ final class ClientStream extends FramedStream {
     /** A request that its handler has not seen is logged and counted all the same. */
     @Override
     void fail(Http2Error error) {
-        if (error == Http2Error.PROTOCOL_ERROR && !done) {
+        if (error == Http2Error.PROTOCOL_ERROR && !accepted) {
             channel().pipeline().fireUserEventTriggered(BadRequest.RESET);
         }
         super.fail(error);
@@ -147,6 +159,9 @@ final class ClientStream extends FramedStream {
 
     @Override
     void onAborted() {
+        if (accepted && !done) {
+            channel().pipeline().fireUserEventTriggered(BadRequest.ABORTED);
+        }
         channel().abort();
     }
 

@@ -16,6 +16,7 @@ import io.aplomb.proxy.session.LiveSessions;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.session.SessionView;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.stream.Termination;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -28,7 +29,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BiFunction;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     private final Loop loop;
     private final Stream session;
     private final BiFunction<Entrance, Stream, ChannelHandler> exchanges;
-    private final RandomGenerator random;
+
     private final HttpHead responseHead;
     private final HeadParser responseParser;
     private final FloodGuard floods;
@@ -93,7 +93,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         this.inside = new Entrance(entrance.session(), entrance.listener(), this);
         this.session = session;
         this.loop = context.loop();
-        this.random = context.world()::nextRandom;
+
         this.floods = new FloodGuard(loop.nowMs());
         this.streamsLeft =
                 tuning.maxTotalStreams() > 0 ? tuning.maxTotalStreams() : Integer.MAX_VALUE;
@@ -128,11 +128,14 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     // ---- frames
 
     @Override
+    void onPreface() {
+        session.figures().heard();
+        writer().settings(settings());
+    }
+
+    @Override
     void onSettings(Http2Settings settings, boolean first) throws Http2Exception {
-        if (first) {
-            greeted = true;
-            writer().settings(settings());
-        }
+        greeted = true;
         super.onSettings(settings, first);
     }
 
@@ -150,7 +153,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
         takeNewestConfiguration();
         lastStreamId(id);
-        if (id > lastAllowedId || streamCount() >= maxStreams()) {
+        if (id > lastAllowedId || isFull()) {
             blame();
             sendReset(id, Http2Error.REFUSED_STREAM);
             return;
@@ -187,6 +190,17 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         }
     }
 
+    /** With streams, their lines tell of it. */
+    @Override
+    void onConnectionError() {
+        if (streamCount() == 0 && !isClosing()) {
+            session.figures().status(0);
+            session.termination().end(Termination.Cause.PROXY, Termination.Phase.REQUEST);
+            session.timers().ended(loop.nowNs());
+            entrance.session().services().log(session);
+        }
+    }
+
     // ---- floods
 
     @Override
@@ -212,6 +226,13 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     }
 
     // ---- streams and their channels
+
+    /**
+     * A handler outlives its stream while a server that has answered takes the rest of the request.
+     */
+    private boolean isFull() {
+        return streamCount() >= maxStreams() || channels.size() - spare.size() > 2L * maxStreams();
+    }
 
     private StreamChannel newChannel() {
         StreamChannel channel = StreamChannel.open(this, exchanges.apply(inside, session));
@@ -262,10 +283,6 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         return responseParser.parse(bytes, responseHead) == HeadParser.Result.COMPLETE
                 ? responseHead
                 : null;
-    }
-
-    RandomGenerator random() {
-        return random;
     }
 
     // ---- time
@@ -322,6 +339,9 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     @Override
     void onEndOfInput() {
+        if (!greeted && !session.frontendConfig().http().ignoreProbes()) {
+            onConnectionError();
+        }
         clientLeaves = true;
         streams().forEach(FramedStream::shutDownInput);
         deliver();

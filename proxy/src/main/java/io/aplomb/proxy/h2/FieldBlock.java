@@ -94,6 +94,9 @@ final class FieldBlock {
                 return false;
             }
         }
+        if (name.equals(HOST) && names.contains(HOST)) {
+            return true; // the first one counts
+        }
         names.add(name);
         values.add(value);
         return isName(name) && (!name.equals(TE) || value.contentEqualsIgnoreCase("trailers"));
@@ -114,11 +117,6 @@ final class FieldBlock {
 
     int pseudoCount() {
         return pseudo.size();
-    }
-
-    @Nullable AsciiString first(AsciiString name) {
-        int index = names.indexOf(name);
-        return index < 0 ? null : values.get(index);
     }
 
     /** The declared length in bytes, or -1. */
@@ -163,7 +161,9 @@ final class FieldBlock {
             return null;
         }
         ByteBuf lines = Unpooled.wrappedBuffer(new byte[textBytes]).clear();
-        writeLines(null, lines);
+        for (int i = 0; i < names.size(); i++) {
+            writeLine(names.get(i), values.get(i), lines);
+        }
         return lines.toString(StandardCharsets.ISO_8859_1);
     }
 

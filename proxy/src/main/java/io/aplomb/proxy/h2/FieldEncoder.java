@@ -47,7 +47,6 @@ final class FieldEncoder {
     private static final int LENGTH_PREFIX = 0x7f;
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int FIRST_CAPACITY_BYTES = 256;
-    private static final FieldName WEBSOCKET_ACCEPT = FieldName.of("sec-websocket-accept");
 
     /** By the length of their names. */
     private static final Known[][] KNOWN = known();
@@ -97,32 +96,32 @@ final class FieldEncoder {
     /** An upgrade is agreed to with 200: RFC 8441 section 5. */
     void response(HttpHead head) {
         begin();
-        boolean switched = head.status() == SWITCHING_PROTOCOLS;
-        if (switched || head.status() == 200) {
+        if (head.status() == SWITCHING_PROTOCOLS || head.status() == 200) {
             octet(INDEXED_FIELD | STATUS_200);
         } else {
             field(STATUS_200, Integer.toString(head.status()));
         }
         for (int i = 0; i < head.fieldCount(); i++) {
-            if (!switched || !head.nameEquals(i, WEBSOCKET_ACCEPT)) {
-                field(head, i);
-            }
+            field(head, i);
         }
     }
 
-    /** An upgrade becomes an extended CONNECT: RFC 8441 section 5. */
-    void request(HttpHead head) {
+    /**
+     * An upgrade becomes an extended CONNECT: RFC 8441 section 5.
+     *
+     * @param scheme for a target that names none
+     */
+    void request(HttpHead head, String scheme) {
         begin();
         boolean upgrade = head.isUpgrade();
         field(METHOD, upgrade ? "CONNECT" : head.method());
-        boolean hasAuthority = target(head);
+        boolean hasAuthority = target(head, scheme);
         if (upgrade) {
             field(":protocol", Upgrades.protocol(head));
         }
-        boolean ownKey = upgrade && head.majorVersion() == 2;
+
         for (int i = 0; i < head.fieldCount(); i++) {
-            if (!(hasAuthority && head.nameEquals(i, FieldName.HOST))
-                    && !(ownKey && head.nameEquals(i, Upgrades.WEBSOCKET_KEY))) {
+            if (!(hasAuthority && head.nameEquals(i, FieldName.HOST))) {
                 field(head, i);
             }
         }
@@ -141,18 +140,18 @@ final class FieldEncoder {
     }
 
     /**
-     * A target in origin form gets HAProxy's scheme, and keeps its Host field.
+     * A target in origin form keeps its Host field.
      *
      * @return whether an authority was written
      */
-    private boolean target(HttpHead head) {
+    private boolean target(HttpHead head, String defaultScheme) {
         if (head.methodToken() == HttpMethod.CONNECT) {
             field(AUTHORITY, head.target());
             return true;
         }
         String scheme = Authority.scheme(head);
         if (scheme.isEmpty()) {
-            field(SCHEME, "https");
+            field(SCHEME, defaultScheme);
             if (head.isUpgrade()) {
                 field(AUTHORITY, head.firstValue(FieldName.HOST));
             }

@@ -90,6 +90,9 @@ final class FrameReader extends Http2FrameAdapter {
         }
         awaitsPreface = count < PREFACE.readableBytes();
         in.skipBytes(awaitsPreface ? 0 : count);
+        if (!awaitsPreface) {
+            connection.onPreface();
+        }
         return !awaitsPreface;
     }
 
@@ -155,7 +158,7 @@ final class FrameReader extends Http2FrameAdapter {
     @Override
     public void onRstStreamRead(ChannelHandlerContext ctx, int stream, long error)
             throws Http2Exception {
-        connection.onReset(stream);
+        connection.onReset(stream, error == Http2Error.REFUSED_STREAM.code());
     }
 
     @Override

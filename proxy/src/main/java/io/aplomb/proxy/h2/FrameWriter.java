@@ -65,15 +65,24 @@ final class FrameWriter extends ChannelOutboundHandlerAdapter {
                 .writeBytes(block.array(), at, rest);
     }
 
-    /** Reads so many bytes into one frame. */
+    /**
+     * Reads so many bytes into one frame: the stream's last, if that is still here and has room.
+     */
     void data(int stream, ByteBuf source, int count) {
+        if (gathered != null
+                && lastDataStream == stream
+                && gathered.readableBytes() + count <= MAX_PAYLOAD_BYTES) {
+            gathered.setMedium(lastFrameIndex, gathered.getMedium(lastFrameIndex) + count)
+                    .writeBytes(source, count);
+            return;
+        }
         frame(Http2FrameTypes.DATA, 0, stream, count).writeBytes(source, count);
         lastDataStream = stream;
     }
 
-    /** With the stream's last DATA if that is still here, else with an empty one. */
-    void endStream(int stream) {
-        if (gathered != null && lastDataStream == stream) {
+    /** With an empty DATA, alone; or with the stream's last one if that is still here. */
+    void endStream(int stream, boolean alone) {
+        if (!alone && gathered != null && lastDataStream == stream) {
             gathered.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);
         } else {
             frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, stream, 0);

@@ -36,6 +36,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     private boolean endSent;
     private boolean closed;
     private boolean aborted;
+    private boolean unprocessed;
     private boolean endedWithHead;
 
     /** The handler is to be told, after the last bytes, that no more come. */
@@ -107,6 +108,10 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         other.sink = this;
     }
 
+    final @Nullable FramedStream source() {
+        return source;
+    }
+
     /** Whether what it sends came as one HEADERS frame. */
     final boolean relaysHeadOnly() {
         return source != null && source.endedWithHead;
@@ -136,6 +141,18 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
             connection.sendReset(id, error);
             abort();
         }
+    }
+
+    /**
+     * @param refused whether the peer says that it has not acted on it: section 8.7
+     */
+    final void abort(boolean refused) {
+        unprocessed = refused;
+        abort();
+    }
+
+    final boolean isUnprocessed() {
+        return unprocessed;
     }
 
     /** It is reset, or its connection is gone. */
@@ -243,8 +260,13 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         headSent = true;
         outgoing.begin(kind, lengthBytes, Compliance.RELAXED);
         outgoing.keepTrailers();
-        endSent = kind == BodyKind.NONE && relayedTrailers().isEmpty();
+        endSent = kind == BodyKind.NONE && (source == null || source.endedWithHead);
         connection.writer().headers(id, connection.encoder(), endSent);
+        if (kind == BodyKind.TUNNEL && endedWithHead) {
+            // Told before the tunnel was there, the handler would have given the request up.
+            owesShutdown = true;
+            channel.deliverLater();
+        }
         endIfComplete();
         closeIfEnded();
     }
@@ -293,7 +315,11 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         endSent = true;
         String trailers = relayedTrailers().isEmpty() ? outgoing.trailers() : relayedTrailers();
         if (trailers.isEmpty()) {
-            connection.writer().endStream(id);
+            // As by HAProxy, a last chunk and the end of a tunnel are frames of their own.
+            boolean alone =
+                    outgoing.kind() == BodyKind.TUNNEL
+                            || (outgoing.kind() == BodyKind.CHUNKED && source == null);
+            connection.writer().endStream(id, alone);
         } else {
             connection.encoder().trailers(trailers);
             connection.writer().headers(id, connection.encoder(), true);

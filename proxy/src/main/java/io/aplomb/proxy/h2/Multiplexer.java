@@ -100,6 +100,12 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     /** A channel of this connection was closed. */
     abstract void channelClosed(StreamChannel channel);
 
+    /** The 24 octets with which a client begins have come. */
+    void onPreface() {}
+
+    /** The peer has broken the protocol, and the connection is about to end. */
+    void onConnectionError() {}
+
     /** A stream is reset, and the peer is the cause. */
     void blame() {}
 
@@ -219,6 +225,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         try {
             reader.read(ctx, (ByteBuf) message);
         } catch (Http2Exception error) {
+            onConnectionError();
             fail(error.error());
         }
         deliver();
@@ -255,11 +262,11 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    final void onReset(int id) throws Http2Exception {
+    final void onReset(int id, boolean refused) throws Http2Exception {
         FramedStream stream = find(id);
         if (stream != null) {
             blame();
-            stream.abort();
+            stream.abort(refused);
         }
     }
 

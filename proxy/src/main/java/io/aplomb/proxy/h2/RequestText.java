@@ -7,8 +7,6 @@ import io.aplomb.proxy.h2.FieldBlock.Pseudo;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
-import java.util.Base64;
-import java.util.random.RandomGenerator;
 
 /**
  * The head of an HTTP/2 request in the form of HTTP/1.1, its version aside: RFC 9113 section 8.3.1,
@@ -20,16 +18,13 @@ final class RequestText {
     private static final AsciiString GET = AsciiString.cached("GET");
     private static final AsciiString HEAD = AsciiString.cached("HEAD");
     private static final AsciiString CONNECT = AsciiString.cached("CONNECT");
-    private static final AsciiString KEY = AsciiString.cached("sec-websocket-key");
+    private static final AsciiString OPTIONS = AsciiString.cached("OPTIONS");
 
     private static final Alphabet METHOD = new Alphabet("[" + Alphabet.TOKEN + "A-Z]");
     private static final Alphabet PROTOCOL = new Alphabet("[" + Alphabet.TOKEN + "A-Z/]");
     private static final Alphabet SCHEME = new Alphabet("[-+.a-zA-Z0-9]");
     private static final Alphabet AUTHORITY = new Alphabet("[^\\p{Cntrl} /?#]");
     private static final Alphabet PATH = new Alphabet("[^\\p{Cntrl} ]");
-
-    /** RFC 6455 section 4.1. */
-    private static final int KEY_BYTES = 16;
 
     private RequestText() {}
 
@@ -39,6 +34,7 @@ final class RequestText {
         if (fields.isMalformed()
                 || fields.get(Pseudo.STATUS) != null
                 || fields.get(Pseudo.METHOD) == null
+                || required(fields, Pseudo.METHOD).isEmpty()
                 || (isTunnel(fields) && fields.contentLength() > 0)) {
             return false;
         }
@@ -99,37 +95,43 @@ final class RequestText {
         return ended ? BodyKind.NONE : BodyKind.CHUNKED;
     }
 
-    /**
-     * Writes the request line and the field lines of a well-formed request.
-     *
-     * @param random for the WebSocket key that HTTP/1.1 asks for and HTTP/2 does without
-     */
-    static void write(FieldBlock fields, RandomGenerator random, ByteBuf out) {
+    /** Writes the request line and the field lines of a well-formed request. */
+    static void write(FieldBlock fields, ByteBuf out) {
         AsciiString protocol = fields.get(Pseudo.PROTOCOL);
         AsciiString authority = fields.get(Pseudo.AUTHORITY);
-        AsciiString path = fields.get(Pseudo.PATH);
         FieldBlock.write(protocol != null ? GET : required(fields, Pseudo.METHOD), out)
                 .writeByte(' ');
-        if (path != null && authority != null && path.byteAt(0) == '/') {
-            FieldBlock.write(required(fields, Pseudo.SCHEME), out)
-                    .writeMedium(':' << 16 | '/' << 8 | '/');
-            FieldBlock.write(authority, out);
-        }
-        FieldBlock.write(path != null ? path : required(fields, Pseudo.AUTHORITY), out);
+        writeTarget(fields, out);
         FieldBlock.write(VERSION, out);
-        AsciiString host = authority != null ? authority : fields.first(FieldBlock.HOST);
-        if (host != null) {
-            FieldBlock.writeLine(FieldBlock.HOST, host, out);
+        if (authority != null) {
+            FieldBlock.writeLine(
+                    FieldBlock.HOST, authority.subSequence(authority.indexOf('@', 0) + 1), out);
         }
+        fields.writeLines(authority == null ? null : FieldBlock.HOST, out);
         if (protocol != null) {
-            ByteBufUtil.writeAscii(out, "connection: upgrade\r\nupgrade: " + protocol + "\r\n");
-            if (protocol.contentEqualsIgnoreCase("websocket") && fields.first(KEY) == null) {
-                byte[] key = new byte[KEY_BYTES];
-                random.nextBytes(key);
-                FieldBlock.writeLine(KEY, new AsciiString(Base64.getEncoder().encode(key)), out);
-            }
+            ByteBufUtil.writeAscii(out, "upgrade: " + protocol + "\r\nconnection: upgrade\r\n");
         }
-        fields.writeLines(FieldBlock.HOST, out);
+    }
+
+    /**
+     * In absolute form if it can be; {@code OPTIONS *} then has no path (RFC 9112 section 3.2.4).
+     */
+    private static void writeTarget(FieldBlock fields, ByteBuf out) {
+        AsciiString authority = fields.get(Pseudo.AUTHORITY);
+        AsciiString path = fields.get(Pseudo.PATH);
+        if (path == null) {
+            FieldBlock.write(required(fields, Pseudo.AUTHORITY), out);
+            return;
+        }
+        boolean asterisk = path.byteAt(0) == '*';
+        if (authority == null || (asterisk && !OPTIONS.equals(fields.get(Pseudo.METHOD)))) {
+            FieldBlock.write(path, out);
+            return;
+        }
+        FieldBlock.write(required(fields, Pseudo.SCHEME), out)
+                .writeMedium(':' << 16 | '/' << 8 | '/');
+        FieldBlock.write(authority, out);
+        FieldBlock.write(asterisk ? AsciiString.EMPTY_STRING : path, out);
     }
 
     private static AsciiString required(FieldBlock fields, Pseudo name) {

@@ -6,6 +6,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.http.Upgrades;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.util.AsciiString;
 
 /** The head of an HTTP/2 response in the form of HTTP/1.1: RFC 9113 section 8.3.2. Pure. */
@@ -15,6 +16,7 @@ final class ResponseText {
     private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
     private static final AsciiString VERSION = AsciiString.cached("HTTP/1.1 ");
+    private static final AsciiString ACCEPT = AsciiString.cached("sec-websocket-accept");
 
     private ResponseText() {}
 
@@ -42,20 +44,30 @@ final class ResponseText {
         return fields.contentLength() >= 0 ? BodyKind.LENGTH : BodyKind.CHUNKED;
     }
 
-    /** Writes the status line of a well-formed response. */
-    static void writeStatus(FieldBlock fields, ByteBuf out) {
+    /** Writes the status line and field lines of a well-formed response. */
+    static void write(FieldBlock fields, ByteBuf out) {
         FieldBlock.write(VERSION, out);
         FieldBlock.write(Check.present(fields.get(FieldBlock.Pseudo.STATUS), "status"), out);
         out.writeByte(' ').writeShort(FieldBlock.CRLF);
+        fields.writeLines(null, out);
+    }
+
+    /** The same for a 2xx that stands for 101, with the lines of {@link #agreementTo}. */
+    static void writeAgreement(FieldBlock fields, String agreement, ByteBuf out) {
+        ByteBufUtil.writeAscii(out, "HTTP/1.1 101 \r\n");
+        fields.writeLines(ACCEPT, out);
+        ByteBufUtil.writeAscii(out, agreement);
+    }
+
+    /** Writes what no response begins with, and what {@code show errors} will show. */
+    static void writeMalformed(ByteBuf out) {
+        ByteBufUtil.writeAscii(out, "malformed fields of an HTTP/2 response\r\n\r\n");
     }
 
     /** The lines by which a server of HTTP/1.1 would agree to this request's upgrade. */
     static String agreementTo(HttpHead request) {
-        String lines =
-                "HTTP/1.1 101 Switching Protocols\r\nconnection: upgrade\r\nupgrade: "
-                        + Upgrades.protocol(request)
-                        + "\r\n";
-        return Upgrades.isWebSocket(request)
+        String lines = "connection: upgrade\r\nupgrade: " + Upgrades.protocol(request) + "\r\n";
+        return Upgrades.isWebSocket(request) && request.contains(Upgrades.WEBSOCKET_KEY)
                 ? lines
                         + "sec-websocket-accept: "
                         + Upgrades.acceptOf(request.firstValue(Upgrades.WEBSOCKET_KEY))

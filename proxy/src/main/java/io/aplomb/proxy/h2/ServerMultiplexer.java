@@ -17,6 +17,7 @@ abstract class ServerMultiplexer extends Multiplexer {
     private long grantedStreams = Long.MAX_VALUE;
     private int channels;
     private boolean leaving;
+    private boolean offersUpgrades;
 
     ServerMultiplexer(
             GlobalSettings.Http2 tuning,
@@ -46,6 +47,24 @@ abstract class ServerMultiplexer extends Multiplexer {
         return channel;
     }
 
+    /** Whether the server knows the extended CONNECT: RFC 8441 section 3. */
+    final boolean offersUpgrades() {
+        return offersUpgrades;
+    }
+
+    /** Ends a stream whose request cannot be sent. */
+    final void withdraw(ServerStream stream) {
+        if (channels == 1) {
+            // HAProxy's way. A reset of an idle stream costs the connection, so not where others
+            // use it.
+            leaving = true;
+            stream.reset(Http2Error.INTERNAL_ERROR);
+        } else {
+            stream.abort();
+        }
+        context().executor().execute(this::deliver);
+    }
+
     final int nextStreamId() {
         int id = (lastStreamId() + 1) | 1;
         lastStreamId(id);
@@ -64,6 +83,7 @@ abstract class ServerMultiplexer extends Multiplexer {
     @Override
     final void onSettings(Http2Settings settings, boolean first) throws Http2Exception {
         super.onSettings(settings, first);
+        offersUpgrades |= Boolean.TRUE.equals(settings.connectProtocolEnabled());
         Long granted = settings.maxConcurrentStreams();
         grantedStreams = granted == null ? grantedStreams : granted;
         if (first) {
@@ -82,7 +102,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         leaving = true;
         for (FramedStream stream : streams()) {
             if (stream.id() > lastId) {
-                ((ServerStream) stream).abortUnprocessed();
+                stream.abort(true);
             }
         }
         if (channels == 0) {

@@ -5,7 +5,6 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.proxy.session.EndOfOutput;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +17,8 @@ final class ServerStream extends FramedStream {
     private final ServerMultiplexer connection;
     private HttpMethod method = HttpMethod.OTHER;
 
-    /** What stands for a 2xx to an upgrade; null for other requests. */
+    /** The fields that are added to a 2xx to an upgrade; null for other requests. */
     private @Nullable String agreement;
-
-    private boolean unprocessed;
 
     ServerStream(ServerMultiplexer connection, StreamChannel channel) {
         super(connection, channel);
@@ -35,7 +32,17 @@ final class ServerStream extends FramedStream {
         agreement = head.isUpgrade() ? ResponseText.agreementTo(head) : null;
         method = head.isUpgrade() ? HttpMethod.CONNECT : head.methodToken();
         open(connection.nextStreamId());
-        connection.encoder().request(head);
+        if (head.isUpgrade() && !connection.offersUpgrades()) {
+            connection.withdraw(this);
+            return;
+        }
+        connection
+                .encoder()
+                .request(
+                        head,
+                        source() instanceof ClientStream client && client.isSchemeHttp()
+                                ? "http"
+                                : "https");
         sendHead(method == HttpMethod.CONNECT ? BodyKind.TUNNEL : request.body(), request.length());
     }
 
@@ -54,16 +61,16 @@ final class ServerStream extends FramedStream {
     boolean readHead(FieldBlock fields, boolean end) {
         int status = ResponseText.status(fields);
         if (status < 0) {
+            ResponseText.writeMalformed(incoming().buffer(0));
             return false;
         }
         BodyKind body = status < 200 ? null : ResponseText.body(fields, status, method);
         ByteBuf out = incoming().buffer(fields.textBytes());
         if (body == BodyKind.TUNNEL && agreement != null) {
-            ByteBufUtil.writeAscii(out, agreement);
+            ResponseText.writeAgreement(fields, agreement, out);
         } else {
-            ResponseText.writeStatus(fields, out);
+            ResponseText.write(fields, out);
         }
-        fields.writeLines(null, out);
         if (body == null) {
             out.writeShort(FieldBlock.CRLF);
         } else {
@@ -79,16 +86,6 @@ final class ServerStream extends FramedStream {
     }
 
     // ---- the end
-
-    /** The server's GOAWAY names an earlier stream as its last. */
-    void abortUnprocessed() {
-        unprocessed = true;
-        abort();
-    }
-
-    boolean isUnprocessed() {
-        return unprocessed;
-    }
 
     /** What has come is still read, and its framing tells whether it is all. Output is dropped. */
     @Override

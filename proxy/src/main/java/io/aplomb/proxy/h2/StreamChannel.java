@@ -62,8 +62,8 @@ public final class StreamChannel extends VirtualChannel {
     /** Whether it is a stream that its server says it has not acted on (RFC 9113 section 8.7). */
     public static boolean isUnprocessed(@Nullable Channel channel) {
         return channel instanceof StreamChannel own
-                && own.stream instanceof ServerStream server
-                && server.isUnprocessed();
+                && own.stream != null
+                && own.stream.isUnprocessed();
     }
 
     void carry(FramedStream next) {
@@ -89,8 +89,12 @@ public final class StreamChannel extends VirtualChannel {
     @Override
     protected void onPauseChanged() {
         if (!isPaused()) {
-            eventLoop().execute(this::deliver);
+            deliverLater();
         }
+    }
+
+    void deliverLater() {
+        eventLoop().execute(this::deliver);
     }
 
     private void deliver() {

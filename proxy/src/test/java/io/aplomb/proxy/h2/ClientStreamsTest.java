@@ -152,7 +152,7 @@ class ClientStreamsTest {
             server.readHead();
             exchange.reset();
             server.expectEnd();
-            assertThat(proxy.nextLog()).contains("CH--");
+            assertThat(proxy.nextLog()).contains("CD--");
         }
     }
 
@@ -187,7 +187,7 @@ class ClientStreamsTest {
                             + "Connection: Upgrade\r\nSec-WebSocket-Accept: "
                             + Upgrades.acceptOf(key)
                             + "\r\n\r\n");
-            assertThat(exchange.next()).isEqualTo(":status=200");
+            assertThat(exchange.next()).startsWith(":status=200; sec-websocket-accept=");
             exchange.send("ping", false);
             assertThat(server.read(4)).isEqualTo("ping");
             server.send("pong");

@@ -39,6 +39,19 @@ class ServerStreamsTest {
                         .formatted(behind.port("f")));
     }
 
+    private static RunningProxy before(ScriptedServer origin, String options) {
+        return RunningProxy.start(
+                "listen f\nbind 127.0.0.1:1\ntimeout connect 1m\ntimeout server 1m\nserver s 127.0.0.1:%d proto h2 pool-purge-delay 1h %s\n"
+                        .formatted(origin.port(), options));
+    }
+
+    /** The server's next connection, after it has sent these settings. */
+    private static Wire greeted(ScriptedServer origin, String settings) {
+        Wire server = origin.accept();
+        server.readUntil("SM\r\n\r\n");
+        return server.send(Frames.frame(Frames.SETTINGS, 0, 0, settings));
+    }
+
     /** What gRPC needs: streams from end to end, {@code te: trailers}, and trailers. */
     @Test
     void stream_passesWholeFromEndToEnd() throws Exception {
@@ -159,6 +172,19 @@ class ServerStreamsTest {
             assertThat(server.read(4)).isEqualTo("ping");
             server.send("pong");
             assertThat(client.read(4)).isEqualTo("pong");
+        }
+    }
+
+    @Test
+    void upgrade_thatTheServerHasNotOffered_isNotSent() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, "");
+                Wire client =
+                        proxy.connect("f")
+                                .send(
+                                        "GET / HTTP/1.1\r\nHost: h\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n")) {
+            assertThat(greeted(origin, "").readToEnd()).doesNotContain("CONNECT");
+            client.expect("HTTP/1.1 502");
         }
     }
 
