@@ -70,7 +70,7 @@ public final class ResponseCookies {
 
     /** Adds the cookie where {@code insert} asks for it; false when the head has no room. */
     public static boolean insert(
-            HttpHead response, BackendRuntime backend, Stream stream, Cacheability cacheability) {
+            HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         ServerRuntime server = known(stream);
         if (config == null || server == null || !wanted(config, stream)) {
@@ -85,7 +85,7 @@ public final class ResponseCookies {
         boolean done =
                 response.add(ConfiguredNames.field("set-cookie"), text(config, name, stream));
         // An HTTP/1.0 cache would give one client's cookie to all.
-        if (done && config.noCache() && cacheability.cacheable()) {
+        if (done && config.noCache() && Cacheability.of(response, stream).cacheable()) {
             return response.add(ConfiguredNames.field("cache-control"), "private");
         }
         return done;

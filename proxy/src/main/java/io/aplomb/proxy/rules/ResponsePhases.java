@@ -60,13 +60,12 @@ public final class ResponsePhases {
     }
 
     private static Verdict cookies(HttpHead response, BackendRuntime backend, Stream stream) {
-        boolean setsCookies = response.contains(FieldName.SET_COOKIE);
+        boolean leaksCookies = backend.part().checkCache() && response.contains(FieldName.SET_COOKIE) && Cacheability.of(response, stream).ofCookies();
         boolean done = ResponseCookies.manage(response, backend, stream);
-        Cacheability cacheability = Cacheability.of(response, stream);
-        if (!done || !ResponseCookies.insert(response, backend, stream, cacheability)) {
+        if (!done || !ResponseCookies.insert(response, backend, stream)) {
             return ended(Verdict.Plain.FAILED, stream);
         }
-        if (backend.part().checkCache() && setsCookies && cacheability.ofCookies()) {
+        if (leaksCookies) {
             return ended(new Verdict.Deny(BLOCKED), stream);
         }
         return Verdict.Plain.CONTINUE;
