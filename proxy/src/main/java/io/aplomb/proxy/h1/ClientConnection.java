@@ -421,6 +421,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 phase = Phase.EXCHANGE;
                 requests++;
                 exchange.begin(carrier == null ? requests == 1 : stream.firstRequest());
+                releaseConsumedInput();
             }
         }
         return phase == Phase.IDLE;

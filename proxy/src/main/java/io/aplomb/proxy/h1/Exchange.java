@@ -320,7 +320,7 @@ final class Exchange implements Dispatch.Owner {
         byte[] bytes = reply.bytes();
         if (bytes.length > 0) {
             stream.figures().headFollows(reply.headBytes());
-            ByteBuf out = loop.allocator().ioBuffer(bytes.length).writeBytes(bytes);
+            ByteBuf out = loop.sendBuffer(bytes.length).writeBytes(bytes);
             writeToClient(out);
         }
         unreadBodyLeft = !upload.isFinished();

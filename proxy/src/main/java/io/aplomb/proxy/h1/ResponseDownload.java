@@ -374,7 +374,7 @@ final class ResponseDownload {
             stream.figures().countHead(head);
             MessageHeads.forInterim(head);
             MessageHeads.spellForClient(head, stream);
-            ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes());
+            ByteBuf out = exchange.session().loop().sendBuffer(head.encodedBytes());
             head.encodeTo(out);
             exchange.writeToClient(out);
             exchange.client().flush();
@@ -414,7 +414,7 @@ final class ResponseDownload {
             StreamChannel.relay(server.channel(), exchange.client().channel());
         }
         int extra = Math.min(in.readableBytes(), COPY_LIMIT_BYTES);
-        ByteBuf out = exchange.session().loop().allocator().ioBuffer(head.encodedBytes() + extra);
+        ByteBuf out = exchange.session().loop().sendBuffer(head.encodedBytes() + extra);
         head.encodeTo(out);
 
         pumpBody(server, in, out);

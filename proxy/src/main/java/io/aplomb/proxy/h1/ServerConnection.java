@@ -378,7 +378,7 @@ final class ServerConnection extends ServerHandler {
             StreamChannel.relay(Check.present(exchange, "exchange").client().channel(), channel());
             send(new StreamRequest(head, Framing.ofRequest(head), head.contentLength()));
         } else if (application == null) {
-            ByteBuf out = loop().allocator().ioBuffer(head.encodedBytes());
+            ByteBuf out = loop().sendBuffer(head.encodedBytes());
             head.encodeTo(out);
             write(out);
         } else {

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.net;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -68,6 +69,11 @@ public final class Loop {
 
     public ByteBufAllocator allocator() {
         return allocator;
+    }
+
+    /** An empty buffer of at least that many bytes, for what is sent in this round. */
+    public ByteBuf sendBuffer(int bytes) {
+        return SpareBuffers.current().forWrite(allocator, bytes);
     }
 
     /**

@@ -95,6 +95,7 @@ final class LoopRounds implements IoHandlerFactory {
             round.flushes.sendAll();
             round.registrations.commit();
             round.clock.beginRound();
+            SpareBuffers.current().beginRound();
             int handled = events.run(round.queue.pollsBusily() ? Busy.INSTANCE : context);
             round.queue.run();
             round.flushes.sendAll();

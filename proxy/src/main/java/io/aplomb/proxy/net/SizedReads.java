@@ -1,5 +1,7 @@
 package io.aplomb.proxy.net;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 
@@ -28,6 +30,11 @@ final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
 
     private final class Growing extends MaxMessageHandle {
         private int nextBytes = bufferBytes;
+
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            return SpareBuffers.current().forRead(allocator, nextBytes);
+        }
 
         @Override
         public int guess() {

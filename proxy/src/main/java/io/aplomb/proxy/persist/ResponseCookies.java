@@ -69,8 +69,7 @@ public final class ResponseCookies {
     }
 
     /** Adds the cookie where {@code insert} asks for it; false when the head has no room. */
-    public static boolean insert(
-            HttpHead response, BackendRuntime backend, Stream stream) {
+    public static boolean insert(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
         ServerRuntime server = known(stream);
         if (config == null || server == null || !wanted(config, stream)) {

@@ -60,7 +60,10 @@ public final class ResponsePhases {
     }
 
     private static Verdict cookies(HttpHead response, BackendRuntime backend, Stream stream) {
-        boolean leaksCookies = backend.part().checkCache() && response.contains(FieldName.SET_COOKIE) && Cacheability.of(response, stream).ofCookies();
+        boolean leaksCookies =
+                backend.part().checkCache()
+                        && response.contains(FieldName.SET_COOKIE)
+                        && Cacheability.of(response, stream).ofCookies();
         boolean done = ResponseCookies.manage(response, backend, stream);
         if (!done || !ResponseCookies.insert(response, backend, stream)) {
             return ended(Verdict.Plain.FAILED, stream);
