@@ -372,7 +372,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (newest != entrance && (newest.isHttp() || !entrance.isHttp())) {
             ClientConnection successor = new ClientConnection(newest, http2);
             exchange.dispose();
-            stream.close();
+            successor.stream.continueFrom(newest.listener(), stream);
             entrance.left();
             entrance = newest;
             requestHead = successor.requestHead;
@@ -382,9 +382,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             unfinished = successor.unfinished;
             exchange.moveTo(this);
             newest.taken();
-            newest.describe(channel(), stream.client());
-            stream.open(newest.listener());
-            stream.client().httpMajorVersion(1);
         }
     }
 

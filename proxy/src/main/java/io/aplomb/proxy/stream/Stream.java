@@ -116,6 +116,20 @@ public final class Stream implements SampleContext {
         carrier.firstRequest = false;
     }
 
+    /**
+     * A reload has moved a kept connection here, with all that is known of its session.
+     *
+     * @param former its stream until now, between two requests; this closes it
+     */
+    public void continueFrom(ListenerRuntime accepting, Stream former) {
+        open(accepting);
+        client.copy(former.client);
+        variables.copySession(former.variables);
+        tracked.takeOver(former.tracked);
+        firstRequest = former.firstRequest;
+        former.close();
+    }
+
     /** The exchange is over and logged, and the connection is kept for another one. */
     public void resetForNextRequest() {
         tracked.endRequest();

@@ -100,6 +100,10 @@ public final class StreamVariables implements Variables {
         }
     }
 
+    void copySession(StreamVariables former) {
+        session.copyFrom(former.session);
+    }
+
     /** Variables of the session are those of another stream of the same connection. */
     void shareSession(StreamVariables carrier) {
         session = carrier.session;

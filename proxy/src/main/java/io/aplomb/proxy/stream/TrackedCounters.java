@@ -51,6 +51,12 @@ public final class TrackedCounters implements StickTables {
         }
     }
 
+    /** Goes on tracking what another stream did, which then tracks nothing. */
+    void takeOver(TrackedCounters former) {
+        slots = former.slots;
+        former.slots = new Slot[0];
+    }
+
     /**
      * Begins to track a key, if the slot is free.
      *
