@@ -31,7 +31,7 @@ enum SecondTry {
                         && stream.requestHead() != null
                         && (stream.requestHead().methodToken().isIdempotent()
                                 || lease.isUnprocessed());
-        if (harmless && lease.isReused()) {
+        if (harmless && lease.mayBeStale()) {
             return DIAL_AGAIN;
         }
         if (harmless && part.hold() != null) {

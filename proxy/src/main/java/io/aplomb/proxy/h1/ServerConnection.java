@@ -251,6 +251,11 @@ final class ServerConnection extends ServerHandler {
     }
 
     @Override
+    public boolean isWanted() {
+        return !closed;
+    }
+
+    @Override
     public void established() {
         if (closed) {
             // Given up while it waited for a stream of HTTP/2, when there was nothing to close yet.

@@ -5,6 +5,7 @@ import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.proxy.fcgi.FastCgiHandler;
 import io.aplomb.proxy.h2.ServerStreams;
 import io.aplomb.proxy.h2.StreamChannel;
+import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
@@ -61,6 +62,18 @@ final class ServerLease {
         return connection != null && StreamChannel.isUnprocessed(connection.channel());
     }
 
+    /**
+     * Whether the server may have been closing it when the request came; not where it has only
+     * reset a stream.
+     */
+    boolean mayBeStale() {
+        boolean reset =
+                connection != null
+                        && connection.isStream()
+                        && connection.channel().parent().isActive();
+        return reused && (!reset || isUnprocessed());
+    }
+
     /** The next connection has to be a new one. */
     void dialAfresh() {
         afresh = true;
@@ -79,12 +92,14 @@ final class ServerLease {
         ServerPool pool = ServerPool.of(target, loop);
         String key = Dialer.sharingKey(target, stream);
         reused = false;
+        ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
         if (afresh) {
             afresh = false;
-            dial(pool, key, client);
+            dial(pool, key, order, client);
+            // Even on a shared connection, a request is not dialled again twice.
+            reused = false;
             return;
         }
-        ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
         ServerConnection idle = client.privateConnections().take(target, key);
         if (idle == null) {
             idle = pool.take(key, order);
@@ -100,7 +115,7 @@ final class ServerLease {
             ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
         ServerPool donor = loop.sockets().sharesIdle() ? pool.donor(key, order) : null;
         if (donor == null) {
-            dial(pool, key, client);
+            dial(pool, key, order, client);
             return;
         }
         int askedIn = epoch;
@@ -114,7 +129,7 @@ final class ServerLease {
                             given.enterPool();
                         }
                     } else if (given == null) {
-                        dial(pool, key, client);
+                        dial(pool, key, order, client);
                     } else {
                         reuse(given);
                     }
@@ -129,7 +144,8 @@ final class ServerLease {
         exchange.serverEstablished();
     }
 
-    private void dial(ServerPool pool, @Nullable String key, ClientConnection client) {
+    private void dial(
+            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
         ServerRuntime target = pool.server();
         HttpReuse reuse = target.backendRuntime().part().httpReuse();
         pool.makeRoom();
@@ -142,19 +158,23 @@ final class ServerLease {
             fresh.speakThrough(interpreter(application));
         }
         connection = fresh;
-        boolean shared = application != null && application.sharing() != null;
-        if (shared || ServerStreams.mayServe(target, stream)) {
+        if (application != null && application.sharing() != null) {
             String sharing =
                     reuse == HttpReuse.NEVER
                             ? client.privateConnections()
                                     .ownKey(key, stream.figures().requestCounter())
                             : key;
             reused =
-                    shared
-                            ? ApplicationPool.of(session)
-                                    .open(target, sharing, stream, session.dialer(), fresh)
-                            : ServerStreams.of(session)
-                                    .open(target, sharing, stream, session, fresh);
+                    ApplicationPool.of(session)
+                            .open(target, sharing, stream, session.dialer(), fresh);
+        } else if (ServerStreams.mayServe(target, stream)) {
+            boolean exclusive = reuse == HttpReuse.NEVER || reuse == HttpReuse.SAFE;
+            var claim =
+                    new ServerStreams.Claim(
+                            key,
+                            exclusive ? Connections.socketOf(client.channel()) : null,
+                            order != ReuseOrder.NONE);
+            reused = ServerStreams.of(session).open(target, claim, stream, session, fresh);
         } else {
             session.dialer().open(target, stream, fresh);
         }

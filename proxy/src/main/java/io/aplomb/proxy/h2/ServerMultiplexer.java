@@ -99,12 +99,17 @@ abstract class ServerMultiplexer extends Multiplexer {
 
     @Override
     final void onGoAway(int lastId) {
-        leaving = true;
+        leave();
         for (FramedStream stream : streams()) {
             if (stream.id() > lastId) {
                 stream.abort(true);
             }
         }
+    }
+
+    /** Takes no more streams, and closes after the last. */
+    final void leave() {
+        leaving = true;
         if (channels == 0) {
             fail(Http2Error.NO_ERROR);
         }

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.h2;
 
 import io.aplomb.base.Check;
+import io.aplomb.model.proxy.BackendPart.HttpReuse;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
@@ -12,32 +13,58 @@ import io.aplomb.proxy.upstream.Dialer;
 import io.aplomb.proxy.upstream.ServerHandler;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/2 connections of one loop to servers. Each request gets a stream of one that has room,
- * or a new connection is dialled for it. Where TLS agrees on HTTP/1.1 instead, the request gets the
- * connection for itself.
+ * The HTTP/2 connections of one loop to servers. Each request gets a stream of one that has room
+ * and that {@code http-reuse} lets it use, or a new connection is dialled for it. Where TLS agrees
+ * on HTTP/1.1 instead, the request gets the connection for itself.
  */
 public final class ServerStreams {
 
+    /**
+     * With {@code http-reuse safe}, clients of one request each leave connections that nobody
+     * takes.
+     */
+    private static final int MAX_IDLE = 256;
+
     private final Loop loop;
-    private final Map<Key, List<Carrier>> carriers = new HashMap<>();
+    private final Map<Group, SequencedSet<Carrier>> groups = new HashMap<>();
+
+    /**
+     * Which connections a request may get.
+     *
+     * @param sharing what of the connection depends on the request: {@link Dialer#sharingKey}
+     * @param owner the socket of a client that shares no connection while it uses it, so that it
+     *     holds up no other; else null
+     * @param takesIdle whether one that has no streams will do
+     */
+    public record Claim(@Nullable String sharing, @Nullable Channel owner, boolean takesIdle) {}
 
     /**
      * @param known whether HTTP/2 is spoken without TLS agreeing on it
      */
-    private record Key(ServerRuntime server, @Nullable String sharing, boolean known) {}
+    private record Target(ServerRuntime server, @Nullable String sharing, boolean known) {}
+
+    /** Connections that are as good as one another. */
+    private record Group(Target target, @Nullable Channel owner, boolean idle) {}
+
+    private record Request(
+            Group group, Stream stream, SessionContext session, ServerHandler handler) {}
 
     private ServerStreams(Loop loop) {
         this.loop = loop;
@@ -68,43 +95,55 @@ public final class ServerStreams {
     /**
      * Opens a stream, or a connection, for one request.
      *
-     * @param sharing what of the connection depends on the request: {@link Dialer#sharingKey}
      * @param handler is told when it can write, or that it cannot
      * @return whether a connection that was there already serves it
      */
     public boolean open(
             ServerRuntime server,
-            @Nullable String sharing,
+            Claim claim,
             Stream stream,
             SessionContext session,
             ServerHandler handler) {
-        Key key =
-                new Key(
-                        server,
-                        sharing,
-                        server.config().speaksHttp2()
-                                || Dialer.forcedProtocol(server, stream) != null);
-        for (Carrier carrier : carriers.getOrDefault(key, List.of())) {
-            if (carrier.hasRoom()) {
-                carrier.serve(handler);
-                return true;
-            }
-        }
-        Channel _ = session.dialer().open(server, stream, new Dial(key, session, handler));
-        return false;
+        boolean known =
+                server.config().speaksHttp2() || Dialer.forcedProtocol(server, stream) != null;
+        Group group = new Group(new Target(server, claim.sharing, known), claim.owner, false);
+        return place(new Request(group, stream, session, handler), claim.takesIdle);
     }
 
-    /** A connection until it is known what it speaks. */
-    private final class Dial extends ServerHandler {
-        private final Key key;
-        private final SessionContext session;
-        private final ServerHandler first;
+    private boolean place(Request request, boolean takesIdle) {
+        Carrier carrier = withRoom(request.group);
+        if (carrier == null && takesIdle) {
+            carrier = withRoom(new Group(request.group.target, null, true));
+        }
+        if (carrier == null) {
+            new Carrier(request).dial(request);
+            return false;
+        }
+        carrier.serve(request);
+        return true;
+    }
+
+    /** The latest, so that those which are not needed grow old. */
+    private @Nullable Carrier withRoom(Group group) {
+        for (Carrier carrier : members(group).reversed()) {
+            if (carrier.takesMore()) {
+                return carrier;
+            }
+        }
+        return null;
+    }
+
+    private SequencedSet<Carrier> members(Group group) {
+        return groups.getOrDefault(group, Collections.emptySortedSet());
+    }
+
+    /** Stands in a connection's pipeline until it is known what it speaks. */
+    private static final class Dial extends ServerHandler {
+        private final Carrier carrier;
         private @Nullable ChannelPipeline pipeline;
 
-        Dial(Key key, SessionContext session, ServerHandler first) {
-            this.key = key;
-            this.session = session;
-            this.first = first;
+        Dial(Carrier carrier) {
+            this.carrier = carrier;
         }
 
         @Override
@@ -114,18 +153,21 @@ public final class ServerStreams {
 
         @Override
         public void failed(Throwable cause) {
-            first.failed(cause);
+            carrier.retire().forEach(request -> request.handler.failed(cause));
         }
 
         @Override
         public void established() {
             ChannelPipeline own = Check.present(pipeline, "pipeline");
             TlsSessionFacts tls = TlsSessionFacts.of(own.channel());
-            if ((tls != null && tls.agreedOnHttp2()) || key.known) {
-                own.replace(this, null, new Carrier(key, session, first));
-            } else {
-                own.replace(this, null, first);
-                first.established();
+            if ((tls != null && tls.agreedOnHttp2()) || carrier.target.known) {
+                own.replace(this, null, carrier);
+                return;
+            }
+            // At most one, as nobody joins a connection of unknown protocol.
+            for (Request request : carrier.retire()) {
+                own.replace(this, null, request.handler);
+                request.handler.established();
             }
         }
 
@@ -142,60 +184,145 @@ public final class ServerStreams {
         }
     }
 
-    /** A connection that requests share. */
+    /** A connection that requests share, from its dial on. */
     private final class Carrier extends ServerMultiplexer {
-        private final Key key;
-        private final Deadline idle =
+        private final Target target;
+
+        /** With {@code http-reuse never}: the client with whom it stays, and ends. */
+        private final @Nullable Channel keeper;
+
+        private final ChannelFutureListener keeperGone = _ -> leave();
+        private final Deadline deadline =
                 new Deadline() {
                     @Override
                     protected void expired(long nowMs) {
-                        fail(Http2Error.NO_ERROR);
+                        timeIsOver();
                     }
                 };
 
-        /** Waits for the server's SETTINGS, which say what it may ask for. */
-        private @Nullable ServerHandler first;
+        /** They wait for the server's SETTINGS, which say what they may ask for. */
+        private final List<Request> waiting = new ArrayList<>();
 
-        Carrier(Key key, SessionContext session, ServerHandler first) {
+        private @Nullable Channel socket;
+        private @Nullable Group group;
+        private long served;
+
+        Carrier(Request first) {
             super(
-                    session.proxies().config().global().tuning().http2(),
-                    session.headLimits(),
+                    first.session.proxies().config().global().tuning().http2(),
+                    first.session.headLimits(),
                     loop::flushSoon);
-            this.key = key;
-            this.first = first;
-            loop.armIn(idle, key.server.backendRuntime().config().timeouts().connectMs());
+            this.target = first.group.target;
+            boolean never = target.server.backendRuntime().part().httpReuse() == HttpReuse.NEVER;
+            this.keeper = never ? first.group.owner : null;
         }
 
-        void serve(ServerHandler handler) {
-            loop.disarm(idle);
-            Channel _ = open(handler);
-            handler.established();
+        void dial(Request first) {
+            waiting.add(first);
+            moveTo(target.known ? first.group : null);
+            loop.armIn(deadline, target.server.backendRuntime().config().timeouts().connectMs());
+            socket = first.session.dialer().open(target.server, first.stream, new Dial(this));
+        }
+
+        /** A dial that its first request has given up is not worth waiting for. */
+        boolean takesMore() {
+            return waiting.isEmpty()
+                    ? hasRoom()
+                    : waiting.size() < maxStreams() && waiting.getFirst().handler.isWanted();
+        }
+
+        void serve(Request request) {
+            if (!waiting.isEmpty()) {
+                waiting.add(request);
+                return;
+            }
+            loop.disarm(deadline);
+            moveTo(request.group);
+            Channel _ = open(request.handler);
+            if (served++ == target.server.config().maxReuse()) {
+                leave();
+            }
+            request.handler.established();
+        }
+
+        private void moveTo(@Nullable Group next) {
+            if (Objects.equals(group, next)) {
+                return;
+            }
+            if (group != null && members(group).remove(this) && members(group).isEmpty()) {
+                groups.remove(group);
+            }
+            group = next;
+            if (next != null) {
+                groups.computeIfAbsent(next, _ -> new LinkedHashSet<>()).add(this);
+            }
+        }
+
+        private List<Request> takeWaiting() {
+            List<Request> taken = List.copyOf(waiting);
+            waiting.clear();
+            return taken;
+        }
+
+        /** It serves no more; returns who has waited in vain. */
+        List<Request> retire() {
+            loop.forget(deadline);
+            moveTo(null);
+            return takeWaiting();
         }
 
         @Override
         void onReady() {
-            ServerHandler handler = Check.present(first, "first request");
-            first = null;
-            carriers.computeIfAbsent(key, _ -> new ArrayList<>()).add(this);
-            serve(handler);
+            for (Request request : takeWaiting()) {
+                if (served == 0) {
+                    serve(request);
+                } else if (request.handler.isWanted()) {
+                    place(request, true);
+                }
+            }
+            if (keeper != null) {
+                keeper.closeFuture().addListener(keeperGone);
+            }
         }
 
         @Override
         void onIdle() {
-            loop.armIn(idle, Math.max(1, key.server.config().poolPurgeDelayMs()));
+            if (keeper != null) {
+                return;
+            }
+            Server config = target.server.config();
+            Group idle = new Group(target, null, true);
+            int limit = config.poolMaxConn() < 0 ? MAX_IDLE : config.poolMaxConn();
+            if (members(idle).size() < limit
+                    && config.poolPurgeDelayMs() > 0
+                    && loop.sockets().allowsIdle()) {
+                moveTo(idle);
+                loop.armIn(deadline, config.poolPurgeDelayMs());
+            } else {
+                leave();
+            }
+        }
+
+        /** Who still waits is not told: each has its own {@code timeout connect}. */
+        private void timeIsOver() {
+            if (retire().isEmpty()) {
+                leave();
+            } else if (socket != null) {
+                ChannelFuture _ = socket.close();
+            }
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
-            loop.forget(idle);
-            List<Carrier> siblings = carriers.get(key);
-            if (siblings != null && siblings.remove(this) && siblings.isEmpty()) {
-                carriers.remove(key);
+            List<Request> unserved = retire();
+            if (keeper != null) {
+                keeper.closeFuture().removeListener(keeperGone);
             }
             super.channelInactive(ctx);
-            if (first != null) {
-                first.failed(new IOException("no HTTP/2 preface from the server"));
-            }
+            unserved.forEach(
+                    request ->
+                            request.handler.failed(
+                                    new IOException("no HTTP/2 preface from the server")));
         }
     }
 }

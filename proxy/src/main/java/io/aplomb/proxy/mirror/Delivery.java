@@ -76,7 +76,12 @@ final class Delivery implements Dispatch.Owner {
         connection = fresh;
         if (ServerStreams.mayServe(server, stream)) {
             ServerStreams.of(session)
-                    .open(server, Dialer.sharingKey(server, stream), stream, session, fresh);
+                    .open(
+                            server,
+                            new ServerStreams.Claim(Dialer.sharingKey(server, stream), null, true),
+                            stream,
+                            session,
+                            fresh);
         } else {
             session.dialer().open(server, stream, fresh);
         }
@@ -136,6 +141,11 @@ final class Delivery implements Dispatch.Owner {
         @Override
         public void handlerAdded(ChannelHandlerContext ctx) {
             channel = ctx.channel();
+        }
+
+        @Override
+        public boolean isWanted() {
+            return !closed;
         }
 
         @Override

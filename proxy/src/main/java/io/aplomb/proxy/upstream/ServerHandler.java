@@ -10,4 +10,9 @@ public abstract class ServerHandler extends ChannelInboundHandlerAdapter {
 
     /** The connection did not come about; the channel is closed. */
     public abstract void failed(Throwable cause);
+
+    /** False once its owner has given up waiting for the connection. */
+    public boolean isWanted() {
+        return true;
+    }
 }

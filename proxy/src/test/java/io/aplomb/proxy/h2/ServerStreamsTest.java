@@ -7,12 +7,15 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Servers that speak HTTP/2: {@code server ... proto h2}. The server is another proxy, in front of
  * one whose octets are seen.
  */
 class ServerStreamsTest {
+    private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
 
     private static RunningProxy behind(ScriptedServer origin) {
         return RunningProxy.start(
@@ -34,6 +37,7 @@ class ServerStreamsTest {
                     bind 127.0.0.1:1
                     default_backend b
                 backend b
+                    http-reuse always
                     server s 127.0.0.1:%d proto h2
                 """
                         .formatted(behind.port("f")));
@@ -50,6 +54,16 @@ class ServerStreamsTest {
         Wire server = origin.accept();
         server.readUntil("SM\r\n\r\n");
         return server.send(Frames.frame(Frames.SETTINGS, 0, 0, settings));
+    }
+
+    private static void answer(Wire server, int stream) {
+        Frames.await(server, Frames.HEADERS);
+        server.send(
+                Frames.frame(
+                        Frames.HEADERS,
+                        Frames.END_HEADERS | Frames.END_STREAM,
+                        stream,
+                        Frames.field(":status", "204")));
     }
 
     /** What gRPC needs: streams from end to end, {@code te: trailers}, and trailers. */
@@ -184,6 +198,54 @@ class ServerStreamsTest {
                                 .send(
                                         "GET / HTTP/1.1\r\nHost: h\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n")) {
             assertThat(greeted(origin, "").readToEnd()).doesNotContain("CONNECT");
+            client.expect("HTTP/1.1 502");
+        }
+    }
+
+    @Test
+    void streams_beyondWhatANewConnectionGrants_getAnother() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, "");
+                Wire _ =
+                        proxy.connect("f")
+                                .send(
+                                        Frames.PREFACE
+                                                + Frames.get(1, "/a")
+                                                + Frames.get(3, "/b")
+                                                + Frames.get(5, "/c"))) {
+            Wire first = greeted(origin, "\0\3" + Frames.number(2));
+            assertThat(Frames.await(first, Frames.HEADERS)).contains("/a");
+            assertThat(Frames.await(first, Frames.HEADERS)).contains("/b");
+            assertThat(Frames.await(greeted(origin, ""), Frames.HEADERS)).contains("/c");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max-reuse 0", "pool-max-conn 0", "\nhttp-reuse never"})
+    void connection_thatNobodyMayUseAgain_isClosed(String options) {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, options);
+                Wire client = proxy.connect("f").send(GET)) {
+            Wire server = greeted(origin, "");
+            answer(server, 1);
+            client.expect("HTTP/1.1 204").close();
+            assertThat(Frames.await(server, Frames.GOAWAY)).endsWith(Frames.number(0));
+            server.expectEnd();
+        }
+    }
+
+    @Test
+    void request_refusedAgainAndAgain_isSentTwice() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, "");
+                Wire client = proxy.connect("f").send(GET + GET)) {
+            Wire server = greeted(origin, "");
+            answer(server, 1);
+            client.readHead();
+            for (int stream = 3; stream <= 5; stream += 2) {
+                Frames.await(server, Frames.HEADERS);
+                server.send(Frames.frame(Frames.RST_STREAM, 0, stream, Frames.number(7)));
+            }
             client.expect("HTTP/1.1 502");
         }
     }
