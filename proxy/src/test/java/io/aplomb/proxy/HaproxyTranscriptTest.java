@@ -59,6 +59,11 @@ final class HaproxyTranscriptTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> proxyHeaders_readAndSent_areHaproxys() throws IOException {
+        return tests("proxy-protocol.txt");
+    }
+
+    @TestFactory
     Stream<DynamicTest> scenarios_ofSeveralFeatures_areHaproxys() throws IOException {
         return tests("scenarios.txt");
     }

@@ -170,12 +170,14 @@ final class ResponseText {
     private boolean hasStatus() {
         String told = head.firstValue(STATUS).strip();
         int status = head.contains(FieldName.LOCATION) ? FOUND : OK;
+        String reason = StatusText.of(status);
         if (!told.isEmpty()) {
             String digits = told.substring(0, Math.min(STATUS_DIGITS, told.length()));
             status = digits.matches("[2-9][0-9]{2}") ? Integer.parseInt(digits) : 0;
+            reason = told.substring(digits.length()).strip();
         }
         head.remove(STATUS);
-        return status > 0 && head.setStatus(status, StatusText.of(status));
+        return status > 0 && head.setStatus(status, reason);
     }
 
     private void frame(ByteBuf in, boolean ended, long nowS) {

@@ -7,7 +7,6 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +85,7 @@ public final class NetScalerHeaderReader extends ByteToMessageDecoder {
                 packet.getUnsignedShort(tcp),
                 IpAddress.ofBytes(ByteBufUtil.getBytes(packet, source + width, width)),
                 packet.getUnsignedShort(tcp + 2),
-                Map.of());
+                null);
     }
 
     private static void refuse(ChannelHandlerContext ctx, HandshakeError why) {

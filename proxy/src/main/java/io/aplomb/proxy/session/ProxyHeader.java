@@ -9,17 +9,18 @@ import org.jspecify.annotations.Nullable;
  * What a PROXY protocol header told; travels down the pipeline as an event.
  *
  * @param source null when the sender spoke for itself (LOCAL, UNKNOWN)
- * @param fields of version 2, by their types
+ * @param fields of version 2, by their types; null for NetScaler's header, which {@code
+ *     fc_rcvd_proxy} does not count
  */
 public record ProxyHeader(
         @Nullable IpAddress source,
         int sourcePort,
         @Nullable IpAddress destination,
         int destinationPort,
-        Map<Integer, String> fields) {
+        @Nullable Map<Integer, String> fields) {
 
     public ProxyHeader {
-        fields = Map.copyOf(fields);
+        fields = fields == null ? null : Map.copyOf(fields);
     }
 
     /** A header without addresses. */

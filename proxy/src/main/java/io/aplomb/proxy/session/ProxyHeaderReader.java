@@ -1,13 +1,17 @@
 package io.aplomb.proxy.session;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.sample.fetch.ProxyFields;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,12 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
     private static final int FAMILY_V4 = 1;
     private static final int FAMILY_V6 = 2;
     private static final int TLV_HEAD_BYTES = 3;
+
+    /** The longest host name. */
+    private static final int MAX_AUTHORITY_BYTES = 255;
+
+    /** Section 2.2.5. */
+    private static final int MAX_UNIQUE_ID_BYTES = 128;
 
     private @Nullable ByteBuf input;
     private boolean activeHeld;
@@ -124,7 +134,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         }
         int length = newline + 1 - in.readerIndex();
         String line = in.toString(in.readerIndex(), length, StandardCharsets.US_ASCII);
-        String[] words = line.strip().split(" ");
+        String[] words = line.substring(0, length - 2).split(" ", -1);
         if (!line.endsWith("\r\n") || words.length < 2) {
             return invalid(HandshakeError.PROXY_BAD_HEADER);
         }
@@ -133,7 +143,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
             header = ProxyHeader.local();
             return Outcome.DONE;
         }
-        if (!words[1].equals("TCP4") && !words[1].equals("TCP6")) {
+        if (!line.startsWith("PROXY TCP4 ") && !line.startsWith("PROXY TCP6 ")) {
             return invalid(HandshakeError.PROXY_BAD_PROTOCOL);
         }
         return words.length == 6 ? v1Addresses(words) : invalid(HandshakeError.PROXY_BAD_HEADER);
@@ -160,7 +170,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
     private static int port(String text) {
         try {
             int port = Integer.parseInt(text);
-            return port >= 0 && port <= 65_535 ? port : -1;
+            return Character.isDigit(text.charAt(0)) && port <= 65_535 ? port : -1;
         } catch (NumberFormatException notNumeric) {
             return -1;
         }
@@ -180,8 +190,7 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
         if (in.readableBytes() < V2_PREFIX_BYTES + length) {
             return Outcome.MORE;
         }
-        in.skipBytes(V2_PREFIX_BYTES);
-        ByteBuf block = in.readSlice(length);
+        ByteBuf block = in.readSlice(V2_PREFIX_BYTES + length).skipBytes(V2_PREFIX_BYTES);
         boolean proxied = (command & 0xF) == 1;
         header = proxied ? v2Addresses(block, family) : ProxyHeader.local();
         return header == null ? invalid(HandshakeError.PROXY_BAD_HEADER) : Outcome.DONE;
@@ -211,19 +220,46 @@ public final class ProxyHeaderReader extends ChannelInboundHandlerAdapter {
                         fields);
     }
 
-    /** What follows the addresses, of several fields of a type the first; null when it is cut. */
+    /**
+     * What follows the addresses, of several fields of a type the last; null when one is cut or
+     * wrong.
+     */
     private static @Nullable Map<Integer, String> fields(ByteBuf block) {
         Map<Integer, String> fields = new HashMap<>();
         while (block.readableBytes() >= TLV_HEAD_BYTES) {
             int type = block.readUnsignedByte();
             int valueLength = block.readUnsignedShort();
-            if (valueLength > block.readableBytes()) {
+            if (valueLength > block.readableBytes()
+                    || (type == ProxyFields.CRC32C && fields.containsKey(type))
+                    || !isValid(type, valueLength, block)) {
                 return null;
             }
             String value =
                     block.readCharSequence(valueLength, StandardCharsets.ISO_8859_1).toString();
-            fields.putIfAbsent(type, value);
+            fields.put(type, value);
         }
-        return fields;
+        return block.isReadable() ? null : fields;
+    }
+
+    /**
+     * @param header all of it, read up to the field's value
+     */
+    private static boolean isValid(int type, int valueBytes, ByteBuf header) {
+        return switch (type) {
+            case ProxyFields.AUTHORITY -> valueBytes <= MAX_AUTHORITY_BYTES;
+            case ProxyFields.UNIQUE_ID -> valueBytes <= MAX_UNIQUE_ID_BYTES;
+            case ProxyFields.CRC32C -> valueBytes == Integer.BYTES && checksumMatches(header);
+            default -> true;
+        };
+    }
+
+    /** Section 2.2.3: it is that of the header with zeros in its place. */
+    private static boolean checksumMatches(ByteBuf header) {
+        int at = header.readerIndex();
+        byte[] zeroed = ByteBufUtil.getBytes(header, 0, header.writerIndex());
+        Arrays.fill(zeroed, at, at + Integer.BYTES, (byte) 0);
+        CRC32C checksum = new CRC32C();
+        checksum.update(zeroed);
+        return checksum.getValue() == header.getUnsignedInt(at);
     }
 }

@@ -83,7 +83,7 @@ public final class StreamConnection implements ConnectionFacts {
             int fromPort,
             @Nullable IpAddress to,
             int toPort,
-            Map<Integer, String> fields) {
+            @Nullable Map<Integer, String> fields) {
         if (from != null) {
             keepTransport();
             source = from;

@@ -243,9 +243,11 @@ public final class Dialer {
             // Such a header tells of the request, or of one of the clients of a unix socket.
             boolean ofRequest =
                     (client.source() == null && !greeting.details().isEmpty())
-                            || greeting.details().contains(SendProxy.Detail.UNIQUE_ID)
                             || !greeting.fields().isEmpty();
             key.append(ofRequest ? stream.figures().requestCounter() : "").append('|');
+            if (greeting.details().contains(SendProxy.Detail.UNIQUE_ID)) {
+                key.append(stream.uniqueId()).append('|');
+            }
         }
         if (name != null) {
             key.append(name).append('|');

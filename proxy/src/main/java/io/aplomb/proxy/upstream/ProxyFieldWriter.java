@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.security.interfaces.DSAKey;
 import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
+import java.util.Objects;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,7 @@ final class ProxyFieldWriter {
                     told != null ? told : tls == null ? null : tls.serverName());
         }
         if (details.contains(Detail.UNIQUE_ID)) {
-            field(ProxyFields.UNIQUE_ID, stream.uniqueId());
+            field(ProxyFields.UNIQUE_ID, Objects.requireNonNullElse(stream.uniqueId(), ""));
         }
         if (details.contains(Detail.SSL)) {
             tls(tls, details);

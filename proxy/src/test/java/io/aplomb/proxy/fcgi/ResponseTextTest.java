@@ -34,7 +34,7 @@ class ResponseTextTest {
     @ParameterizedTest
     @CsvSource({
         "'Content-Type: a/b', 200 OK",
-        "'Status: 404 Away', 404 Not Found",
+        "'Status: 404 Away', 404 Away",
         "'Location: /x', 302 Moved Temporarily",
         "'Status: 201 Created\r\nLocation: /x', 201 Created",
     })

@@ -11,23 +11,25 @@ import java.util.Set;
 /** What a {@code server} line being read says of the PROXY protocol. */
 final class SendProxyDraft {
 
-    Version version = Version.NONE;
+    // Each is switched on and off by itself; with both, version 2 is sent.
+    boolean v1;
+    boolean v2;
     final Set<Detail> details = EnumSet.noneOf(Detail.class);
     final List<SendProxy.Field> fields = new ArrayList<>();
 
     SendProxyDraft copy() {
         SendProxyDraft copy = new SendProxyDraft();
-        copy.version = version;
+        copy.v1 = v1;
+        copy.v2 = v2;
         copy.details.addAll(details);
         copy.fields.addAll(fields);
         return copy;
     }
 
     SendProxy build() {
-        return switch (version) {
-            case NONE -> SendProxy.NONE;
-            case V1 -> new SendProxy(version, Set.of(), List.of());
-            case V2 -> new SendProxy(version, details, fields);
-        };
+        if (v2) {
+            return new SendProxy(Version.V2, details, fields);
+        }
+        return v1 ? new SendProxy(Version.V1, Set.of(), List.of()) : SendProxy.NONE;
     }
 }

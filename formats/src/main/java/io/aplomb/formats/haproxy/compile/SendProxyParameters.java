@@ -4,7 +4,6 @@ import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.SendProxy;
 import io.aplomb.model.proxy.SendProxy.Detail;
-import io.aplomb.model.proxy.SendProxy.Version;
 import io.aplomb.sample.UsePoint;
 import io.aplomb.sample.log.LogFormat;
 import java.util.Arrays;
@@ -23,14 +22,13 @@ final class SendProxyParameters {
     }
 
     void register(Registry<ServerDraft> registry) {
-        registry.on("send-proxy", (line, server) -> server.sendProxy.version = Version.V1);
-        registry.on("send-proxy-v2", (line, server) -> server.sendProxy.version = Version.V2);
+        registry.on("send-proxy", (line, server) -> server.sendProxy.v1 = true);
+        registry.on("send-proxy-v2", (line, server) -> send(server));
         registry.on("send-proxy-v2-ssl", (line, server) -> send(server, Detail.SSL));
         registry.on(
                 "send-proxy-v2-ssl-cn", (line, server) -> send(server, Detail.SSL, Detail.CERT_CN));
-        for (String word : List.of("no-send-proxy", "no-send-proxy-v2")) {
-            registry.on(word, (line, server) -> server.sendProxy.version = Version.NONE);
-        }
+        registry.on("no-send-proxy", (line, server) -> server.sendProxy.v1 = false);
+        registry.on("no-send-proxy-v2", (line, server) -> omit(server));
         registry.on("no-send-proxy-v2-ssl", (line, server) -> omit(server, Detail.SSL));
         registry.on(
                 "no-send-proxy-v2-ssl-cn",
@@ -40,14 +38,12 @@ final class SendProxyParameters {
     }
 
     private static void send(ServerDraft server, Detail... details) {
-        server.sendProxy.version = Version.V2;
+        server.sendProxy.v2 = true;
         server.sendProxy.details.addAll(List.of(details));
     }
 
     private static void omit(ServerDraft server, Detail... details) {
-        if (server.sendProxy.version == Version.V2) {
-            server.sendProxy.version = Version.NONE;
-        }
+        server.sendProxy.v2 = false;
         server.sendProxy.details.removeAll(List.of(details));
     }
 
