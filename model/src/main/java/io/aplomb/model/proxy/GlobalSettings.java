@@ -174,9 +174,11 @@ public record GlobalSettings(
          *
          * @param initialWindowBytes {@code initial-window-size}
          * @param maxConcurrentStreams {@code max-concurrent-streams}
+         * @param glitchesThreshold {@code glitches-threshold}, 0 for none
          */
-        public record Side(int initialWindowBytes, int maxConcurrentStreams) {
-            public static final Side DEFAULT = new Side(65_535, 100);
+        public record Side(
+                int initialWindowBytes, int maxConcurrentStreams, int glitchesThreshold) {
+            public static final Side DEFAULT = new Side(65_535, 100, 0);
         }
     }
 

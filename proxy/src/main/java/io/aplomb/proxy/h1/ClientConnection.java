@@ -14,6 +14,7 @@ import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.net.TcpSockets;
 import io.aplomb.proxy.reply.ErrorKind;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.Arrival;
 import io.aplomb.proxy.session.EndOfOutput;
@@ -208,6 +209,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             bytes.release();
             return;
         }
+        count(Counter.H1_BYTES_IN, bytes);
         input = Input.append(input, bytes);
         advance();
     }
@@ -556,7 +558,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             }
             case HEAD -> unfinished.timedOut(true);
             case EXCHANGE -> exchange.clientTimedOut();
-            case CLOSING -> closeNow();
+            case CLOSING -> abort();
             case CLOSED -> {}
         }
     }
@@ -616,11 +618,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) {
-            throw new IllegalStateException("not in a pipeline yet");
-        }
-        return present;
+        return Check.present(context, "pipeline");
     }
 
     boolean isWritable() {
@@ -633,7 +631,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return buffer == null ? 0 : buffer.totalPendingWriteBytes();
     }
 
+    private void count(Counter counter, Object message) {
+        if (carrier == null && message instanceof ByteBuf bytes) {
+            entrance.frontend().counters().add(loop.index(), counter, bytes.readableBytes());
+        }
+    }
+
     void write(Object message) {
+        count(Counter.H1_BYTES_OUT, message);
         ChannelHandlerContext ctx = context();
         ChannelFuture _ = ctx.write(message, ctx.voidPromise());
         unflushed = true;
@@ -681,13 +686,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         loop.armIn(deadline, patienceMs > 0 ? patienceMs : LINGER_MS);
         if (carrier != null) {
             shutdownOutput(channel());
-            afterFlush(_ -> closeNow());
+            afterFlush(_ -> abort());
         } else if (maySend) {
             stream.tables().endSession();
             resumeReading();
             finishSending();
         } else {
-            TcpSockets.flushLast(context()).addListener(_ -> closeNow());
+            TcpSockets.flushLast(context()).addListener(_ -> abort());
         }
     }
 
@@ -696,10 +701,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             input.release();
             input = null;
         }
-    }
-
-    private void closeNow() {
-        abort();
     }
 
     @Override

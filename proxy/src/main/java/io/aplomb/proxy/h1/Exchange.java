@@ -729,6 +729,7 @@ final class Exchange implements Dispatch.Owner {
         tarpitted = null;
         stream.timers().ended(loop.nowNs());
         accounts.close(stream);
+        stream.countFrontend(Counter.ENDED_REQUESTS);
         rules.end();
         // After leaving the backend: as in HAProxy, a line counts the others, not itself.
         session.services().log(stream);

@@ -12,6 +12,7 @@ import io.aplomb.proxy.net.Addresses;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.KernelFigures;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.EndOfOutput;
 import io.aplomb.proxy.session.Input;
@@ -302,6 +303,7 @@ final class ServerConnection extends ServerHandler {
             close();
             return;
         }
+        count(Counter.H1_BYTES_IN, bytes);
         input = Input.append(input, bytes);
         exchange.serverRead();
     }
@@ -372,7 +374,14 @@ final class ServerConnection extends ServerHandler {
         return context().channel().isWritable();
     }
 
+    private void count(Counter counter, ByteBuf bytes) {
+        if (interpreter == null && !isStream()) {
+            server.backendRuntime().counters().add(loop().index(), counter, bytes.readableBytes());
+        }
+    }
+
     void write(ByteBuf bytes) {
+        count(Counter.H1_BYTES_OUT, bytes);
         send(bytes);
     }
 

@@ -9,6 +9,7 @@ import io.aplomb.model.proxy.Timeouts;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.reply.ErrorKind;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.Entrance;
 import io.aplomb.proxy.session.LiveSession;
@@ -199,6 +200,11 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
             session.timers().ended(loop.nowNs());
             entrance.session().services().log(session);
         }
+    }
+
+    @Override
+    void count(Counter counter) {
+        session.countFrontend(counter);
     }
 
     // ---- floods

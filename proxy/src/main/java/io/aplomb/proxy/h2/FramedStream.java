@@ -131,7 +131,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     /** A stream error of the peer's: section 5.4.2. */
     void fail(Http2Error error) {
         if (!closed) {
-            connection.blame();
+            connection.glitch();
             reset(error);
         }
     }

@@ -4,6 +4,7 @@ import io.aplomb.base.Check;
 import io.aplomb.http.HeadLimits;
 import io.aplomb.model.proxy.GlobalSettings;
 import io.aplomb.proxy.net.Faults;
+import io.aplomb.proxy.runtime.Counter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -15,6 +16,7 @@ import io.netty.channel.socket.ChannelOutputShutdownEvent;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
@@ -68,6 +70,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     /** The last stream that was told to be closed: its further DATA gets no answer. */
     private int toldClosedId;
 
+    private int glitches;
     private boolean closing;
 
     /**
@@ -99,6 +102,9 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     /** A channel of this connection was closed. */
     abstract void channelClosed(StreamChannel channel);
+
+    /** For the statistics of its frontend or backend. */
+    void count(Counter counter) {}
 
     /** The 24 octets with which a client begins have come. */
     void onPreface() {}
@@ -182,11 +188,13 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     final void add(FramedStream stream) {
         streams.put(stream.id(), stream);
+        count(Counter.H2_STREAMS);
     }
 
     /** Both directions have ended, or it was reset. */
     void remove(FramedStream stream) {
         streams.remove(stream.id());
+        count(Counter.H2_ENDED_STREAMS);
         if (!waiting.isEmpty()) {
             waiting.remove(stream);
         }
@@ -200,6 +208,14 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         return streams.get(id);
     }
 
+    /** The peer has made a stream error, which is answered by a reset. */
+    final void glitch() {
+        glitches++;
+        count(Counter.H2_STREAM_ERRORS);
+        count(Counter.H2_SENT_RESETS);
+        blame();
+    }
+
     void sendReset(int id, Http2Error error) {
         if (!closing) {
             writer().reset(id, error);
@@ -211,6 +227,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
         context = ctx;
+        count(Counter.H2_CONNECTIONS);
         writer = new FrameWriter(ctx, flusher);
         ctx.pipeline().addBefore(ctx.name(), null, writer);
     }
@@ -218,6 +235,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerRemoved(ChannelHandlerContext ctx) {
         reader.close();
+        count(Counter.H2_ENDED_CONNECTIONS);
     }
 
     @Override
@@ -225,6 +243,8 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         try {
             reader.read(ctx, (ByteBuf) message);
         } catch (Http2Exception error) {
+            count(Counter.H2_CONNECTION_ERRORS);
+            count(Counter.H2_SENT_GOAWAYS);
             onConnectionError();
             fail(error.error());
         }
@@ -234,7 +254,16 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
 
     /** After each frame. */
     void frameRead(byte type) throws Http2Exception {
-        if (writer().backlog() > MAX_BACKLOG) {
+        switch (type) {
+            case Http2FrameTypes.HEADERS -> count(Counter.H2_HEADERS);
+            case Http2FrameTypes.DATA -> count(Counter.H2_DATA);
+            case Http2FrameTypes.SETTINGS -> count(Counter.H2_SETTINGS);
+            case Http2FrameTypes.RST_STREAM -> count(Counter.H2_RESETS);
+            case Http2FrameTypes.GO_AWAY -> count(Counter.H2_GOAWAYS);
+            default -> {}
+        }
+        boolean faulty = side.glitchesThreshold() > 0 && glitches >= side.glitchesThreshold();
+        if (writer().backlog() > MAX_BACKLOG || faulty) {
             throw new Http2Exception(Http2Error.ENHANCE_YOUR_CALM);
         }
     }

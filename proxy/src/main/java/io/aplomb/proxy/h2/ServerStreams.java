@@ -5,6 +5,7 @@ import io.aplomb.model.proxy.BackendPart.HttpReuse;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.stream.Stream;
@@ -283,6 +284,11 @@ public final class ServerStreams {
             if (keeper != null) {
                 keeper.closeFuture().addListener(keeperGone);
             }
+        }
+
+        @Override
+        void count(Counter counter) {
+            target.server.backendRuntime().counters().increment(loop.index(), counter);
         }
 
         @Override

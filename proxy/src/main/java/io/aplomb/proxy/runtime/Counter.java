@@ -81,6 +81,38 @@ public enum Counter {
     TLS_RESUMPTIONS,
     /** {@code ssl_failed_handshake}. */
     TLS_FAILURES,
+    /** {@code h1_bytes_in}: octets as they were on the wire, without TLS. */
+    H1_BYTES_IN,
+    /** {@code h1_bytes_out}. */
+    H1_BYTES_OUT,
+    /** Those of a frontend's {@link #REQUESTS} that are over. */
+    ENDED_REQUESTS,
+    /** {@code h2_headers_rcvd}. */
+    H2_HEADERS,
+    /** {@code h2_data_rcvd}. */
+    H2_DATA,
+    /** {@code h2_settings_rcvd}. */
+    H2_SETTINGS,
+    /** {@code h2_rst_stream_rcvd}. */
+    H2_RESETS,
+    /** {@code h2_goaway_rcvd}. */
+    H2_GOAWAYS,
+    /** {@code h2_detected_conn_protocol_errors}. */
+    H2_CONNECTION_ERRORS,
+    /** {@code h2_detected_strm_protocol_errors}. */
+    H2_STREAM_ERRORS,
+    /** {@code h2_rst_stream_resp}. */
+    H2_SENT_RESETS,
+    /** {@code h2_goaway_resp}. */
+    H2_SENT_GOAWAYS,
+    /** {@code h2_total_connections}. */
+    H2_CONNECTIONS,
+    /** {@code h2_backend_total_streams}. */
+    H2_STREAMS,
+    /** Those of {@link #H2_CONNECTIONS} that are closed. */
+    H2_ENDED_CONNECTIONS,
+    /** Those of {@link #H2_STREAMS} that are closed. */
+    H2_ENDED_STREAMS,
     /** {@code eject_tot}: ejections of outliers. */
     EJECTIONS,
     /** {@code circuit_trips}: times the circuit breaker opened. */

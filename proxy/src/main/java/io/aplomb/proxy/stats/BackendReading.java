@@ -13,7 +13,6 @@ import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.proxy.runtime.PoolFigures;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import java.util.List;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the columns of backends and servers. */
@@ -173,8 +172,7 @@ final class BackendReading {
             row.put(Column.REQ_TOT, counters.sum(Counter.REQUESTS));
             CounterColumns.cache(row, counters);
         }
-        CounterColumns.modules(row);
-        serverConnections(backend, row);
+        ProtocolColumns.backend(backend, row);
         ResilienceColumns.backend(backend, row);
         if (backend.held().limits() != null) {
             row.put(Column.HOLD_CUR, backend.held().requests())
@@ -182,28 +180,6 @@ final class BackendReading {
                     .put(Column.HOLD_FAIL, counters.sum(Counter.HOLDS_FAILED));
         }
         return row.build();
-    }
-
-    /** Those of all servers together; the totals include deleted ones. */
-    private static void serverConnections(BackendRuntime backend, StatsRow.Builder row) {
-        long opened = backend.counters().sum(Counter.CONNECTS);
-        long reused = backend.counters().sum(Counter.REUSES);
-
-        if (backend.isHttp()) {
-            row.put(
-                            Column.H1_OPEN_CONNECTIONS,
-                            sum(
-                                    backend,
-                                    server ->
-                                            server.usedConnections().current()
-                                                    + server.idleConnections().current()))
-                    .put(Column.H1_TOTAL_CONNECTIONS, opened)
-                    .put(Column.H1_TOTAL_STREAMS, opened + reused);
-        }
-    }
-
-    private static long sum(BackendRuntime backend, ToLongFunction<ServerRuntime> figure) {
-        return backend.servers().stream().mapToLong(figure).sum();
     }
 
     private static long usable(List<ServerRuntime> servers, boolean backup) {

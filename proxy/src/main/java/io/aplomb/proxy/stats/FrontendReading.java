@@ -36,14 +36,7 @@ final class FrontendReading {
             row.put(Column.INTERCEPTED, counters.sum(Counter.INTERCEPTED));
             CounterColumns.cache(row, counters);
         }
-        CounterColumns.modules(row);
-        if (frontend.isHttp()) {
-            row.put(Column.H1_OPEN_CONNECTIONS, frontend.openConnections().current())
-                    .put(Column.H1_TOTAL_CONNECTIONS, counters.sum(Counter.SESSIONS))
-                    .put(Column.H1_TOTAL_STREAMS, counters.sum(Counter.REQUESTS))
-                    .put(Column.H1_BYTES_IN, counters.sum(Counter.BYTES_IN))
-                    .put(Column.H1_BYTES_OUT, counters.sum(Counter.BYTES_OUT));
-        }
+        ProtocolColumns.frontend(frontend, row);
         return row.build();
     }
 

@@ -311,4 +311,22 @@ class ServerStreamsTest {
             client.expect("HTTP/1.1 502");
         }
     }
+
+    @Test
+    void glitches_upToTheThreshold_endTheConnectionOnEitherSide() {
+        String thresholds =
+                "\nglobal\ntune.h2.fe.glitches-threshold 2\ntune.h2.be.glitches-threshold 1";
+        String calm = Frames.number(11);
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, thresholds);
+                Wire client =
+                        proxy.connect("f")
+                                .send(Frames.PREFACE + Frames.get(1, "bad") + Frames.get(3, "/"))) {
+            Wire server = greeted(origin, "");
+            Frames.await(server, Frames.HEADERS);
+            assertThat(Frames.await(server.send(Frames.get(1, "/")), Frames.GOAWAY)).endsWith(calm);
+            assertThat(Frames.await(client.send(Frames.get(5, "bad")), Frames.GOAWAY))
+                    .isEqualTo(Frames.number(5) + calm);
+        }
+    }
 }

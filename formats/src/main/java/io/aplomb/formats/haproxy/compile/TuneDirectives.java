@@ -56,8 +56,8 @@ final class TuneDirectives {
                         global.headerTableBytes =
                                 line.integer("a size", 0, MAX_HEADER_TABLE_BYTES));
         Http2SideDraft.register(registry, "tune.h2.", global -> global.http2);
-        Http2SideDraft.register(registry, "tune.h2.fe.", global -> global.http2Frontend);
-        Http2SideDraft.register(registry, "tune.h2.be.", global -> global.http2Backend);
+        Http2SideDraft.registerSide(registry, "tune.h2.fe.", global -> global.http2Frontend);
+        Http2SideDraft.registerSide(registry, "tune.h2.be.", global -> global.http2Backend);
         registry.on(
                 "tune.h2.fe.max-total-streams",
                 (line, global) ->
