@@ -4,7 +4,7 @@
 # with the same options, or it would not fit.
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:+UseSerialGC -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
-  -Dio.netty.leakDetection.level=disabled'
+  -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # jar_is_old HOME JAR: the jar is missing, or a source that makes it is newer. Reads names and times only.
 jar_is_old() {
@@ -81,24 +81,24 @@ progress() { # REASON [TIME]
   printf 'aplomb: building, %s ... %s' "$1" "${2:-}" >&2
 }
 
-# train_cache JAVA_HOME JAR: a short run writes down the classes that a start needs (JEP 483, JEP 514) into a cache
-# beside the jar. It serves a small configuration, and drains it as soon as it has opened everything.
+# train_cache JAVA_HOME JAR: a short run writes down the classes that a start and the first requests need (JEP 483,
+# JEP 514) into a cache beside the jar. It serves training.cfg until that has told the result of its own requests.
 train_cache() {
   folder=${2%/*}
   training=$folder/training
   rm -rf "$training" "${2%.jar}.aot"
   mkdir -p "$training"
-  printf '%s\n' 'global' '    maxconn 100' 'defaults' '    mode http' '    timeout connect 1s' '    timeout client 1s' \
-    '    timeout server 1s' 'frontend training' "    bind unix@$training/socket" '    default_backend nowhere' \
-    'backend nowhere' '    balance roundrobin' '    server none 127.0.0.1:9' >"$training/training.cfg"
   # shellcheck disable=SC2086 # a list of options
-  "$1/bin/java" $jvm_options "-XX:AOTCacheOutput=${2%.jar}.aot" -jar "$2" \
-    proxy -db -f "$training/training.cfg" -p "$training/pid" >"$training/log" 2>&1 </dev/null &
+  (cd "$training" && APLOMB_EVENTS=off APLOMB_RUN=off exec "$1/bin/java" $jvm_options "-XX:AOTCacheOutput=${2%.jar}.aot" \
+    -jar "$2" proxy -db -f "$folder/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
   run=$!
   seconds=0
   while kill -0 "$run" 2>/dev/null && [ "$seconds" -lt 120 ]; do # a busy computer
     # USR1, not TERM: an orderly end leaves the Java machine the time to write its cache.
-    [ ! -s "$training/pid" ] || { kill -USR1 "$run" 2>/dev/null && rm -f "$training/pid"; }
+    if [ -s "$training/pid" ] && grep -q 'check for server client/' "$training/log"; then
+      kill -USR1 "$run" 2>/dev/null || true
+      rm -f "$training/pid"
+    fi
     sleep 1
     seconds=$((seconds + 1))
   done

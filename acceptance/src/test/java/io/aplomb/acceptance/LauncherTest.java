@@ -148,6 +148,13 @@ class LauncherTest {
     }
 
     @Test
+    void cache_isTrainedOnRequestsThatWereAnswered() {
+        Path target = Launcher.built().resolveSibling("app/target");
+        assertThat(target.resolve("training/log")).content().contains("client/front succeeded");
+        assertThat(target.resolve("aplomb.aot")).isNotEmptyFile();
+    }
+
+    @Test
     void process_ofTheProgram_isTheLaunchersOwn() throws Exception {
         // The shell has become java: the id is the same, and no shell is left above it.
         Process program =
