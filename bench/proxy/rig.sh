@@ -51,7 +51,7 @@ end
 EOF
 
 # The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40.
-declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083)
+declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
 configuration() { # PORT
   cat <<EOF
 global
@@ -102,10 +102,11 @@ start() { # NAME
   local command
   case $1 in
     nginx) command=(nginx -c "$out/nginx.conf") ;;
+    relay) cc -O2 -o "$out/relay" "$here/relay.c"; command=("$out/relay" "${port[relay]}" 19080) ;;
     haproxy) command=(haproxy -db -f "$out/$1.cfg") ;;
     aplomb) command=("$root/aplomb" proxy -db -f "$out/$1.cfg") ;;
   esac
-  [ "$1" = nginx ] || configuration "${port[$1]}" > "$out/$1.cfg"
+  case $1 in haproxy | aplomb) configuration "${port[$1]}" > "$out/$1.cfg" ;; esac
   APLOMB_JAVA_OPTS="-Xlog:gc:file=$out/gc.log ${APLOMB_JAVA_OPTS:-}" \
     taskset -c $proxy_core "${command[@]}" > "$out/$1.log" 2>&1 &
   pids+=($!)
