@@ -10,6 +10,7 @@ import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.Entrance;
 import io.aplomb.proxy.session.LiveSession;
@@ -47,6 +48,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     private final Loop loop;
     private final Stream session;
+    private final Counters counters;
     private final BiFunction<Entrance, Stream, ChannelHandler> exchanges;
 
     private final HttpHead responseHead;
@@ -93,6 +95,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         this.entrance = entrance;
         this.inside = new Entrance(entrance.session(), entrance.listener(), this);
         this.session = session;
+        this.counters = entrance.frontend().counters();
         this.loop = context.loop();
 
         this.floods = new FloodGuard(loop.nowMs());
@@ -204,7 +207,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     @Override
     void count(Counter counter) {
-        session.countFrontend(counter);
+        counters.increment(loop.index(), counter);
     }
 
     // ---- floods

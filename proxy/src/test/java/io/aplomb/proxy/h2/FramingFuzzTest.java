@@ -8,6 +8,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.aplomb.proxy.FuzzInputs;
 import io.aplomb.proxy.RunningProxy;
 import io.aplomb.proxy.net.Faults;
+import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.proxy.runtime.Gauge;
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.ScriptedServer;
@@ -94,12 +96,15 @@ class FramingFuzzTest {
         honest.send(Frames.get(honestStream, "/own") + Frames.windowUpdate(0, 3));
         honestStream += 2;
         assertThat(Frames.await(honest, Frames.DATA)).isEqualTo("own");
+        Counters counters = proxy.frontend("f").counters();
         Gauge requests = proxy.backend("f").sessions();
         Patience.await(
                 "all is given back",
                 0,
                 () ->
                         requests.current() == 0
+                                && counters.sum(Counter.H2_CONNECTIONS)
+                                        == counters.sum(Counter.H2_ENDED_CONNECTIONS) + 1
                                 && proxy.frontend("f").openConnections().current() == 1,
                 () -> requests.current() + " requests are left");
         assertThat(requests.maximum()).isLessThanOrEqualTo(MAX_STREAMS);
