@@ -34,6 +34,11 @@ final class HaproxyTranscriptTest {
     @TempDir Path folder;
 
     @TestFactory
+    Stream<DynamicTest> tls_handshakesFetchesAndCommands_areHaproxys() throws IOException {
+        return tests("tls.txt");
+    }
+
+    @TestFactory
     Stream<DynamicTest> checks_requestsAndLogLines_areHaproxys() throws IOException {
         return tests("checks.txt");
     }

@@ -157,7 +157,8 @@ final class ServerUnderTest implements AutoCloseable {
 
         @Override
         public Kind kind(String path) {
-            return Kind.FILE;
+            // But for the name of a bundle, which is one by not being there.
+            return Files.exists(Path.of(path + ".rsa")) ? Kind.ABSENT : Kind.FILE;
         }
 
         @Override

@@ -84,7 +84,7 @@ class TlsNegotiationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', '', 1", "no-tls-tickets, '', 0", "'', no-ssl-reuse, 0"})
+    @CsvSource({"'', '', 1", "no-tls-tickets, '', 1", "'', no-ssl-reuse, 0"})
     void ciphersuites_restricted_resumeAsConfigured(String bind, String server, int resumed)
             throws Exception {
         String only = " ciphersuites " + AES_256;

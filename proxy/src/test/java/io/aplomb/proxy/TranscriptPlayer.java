@@ -7,11 +7,13 @@ import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +32,8 @@ final class TranscriptPlayer implements AutoCloseable {
     private static final String ANY_ADDRESS = "0x:";
     private static final Pattern ESCAPE = Pattern.compile("\\||\\\\x(..)|<(\\w)\\*(\\d+)>");
 
+    private static final Pattern INCLUDED = Pattern.compile("@<(.*?)>");
+
     private final String name;
     private final Path folder;
     private final ScriptedServer origin = ScriptedServer.listening(Ports.free());
@@ -47,7 +51,9 @@ final class TranscriptPlayer implements AutoCloseable {
 
     /** The text with this run's addresses in the places of their marks. */
     String filled(String text) {
-        return text.replace("@N", name)
+        return INCLUDED.matcher(text)
+                .replaceAll(found -> pem(found.group(1)))
+                .replace("@N", name)
                 .replace("@F", "127.0.0.2:@P")
                 .replace("@S", "127.0.0.1:@P")
                 .replace("@P", Integer.toString(origin.port()))
@@ -141,5 +147,13 @@ final class TranscriptPlayer implements AutoCloseable {
         return escape.group(2) == null
                 ? "\r\n"
                 : escape.group(2).repeat(Integer.parseInt(escape.group(3)));
+    }
+
+    private static String pem(String file) {
+        try {
+            return Files.readString(Path.of("src/test/resources/pki", file));
+        } catch (IOException missing) {
+            throw new UncheckedIOException(missing);
+        }
     }
 }

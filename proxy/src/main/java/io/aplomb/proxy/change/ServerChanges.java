@@ -126,6 +126,9 @@ public final class ServerChanges {
                     "'set server <srv> ssl' cannot be set.  default-server should define ssl settings\n");
         }
         prepareTls(settings, line.position());
+        if (line.anyTls() == null) {
+            tls.keepInUse(settings);
+        }
         server.tls(on ? settings : null);
         around.closeIdle(server);
     }
@@ -250,6 +253,7 @@ public final class ServerChanges {
             var _ = backend.change(server, health -> health.enableAgent(false));
         }
         checks.add(server, tls::checking);
+        tls.serverAdded(server.config().anyTls());
         proxies.put(server);
         watchNameOf(server);
         if (former != null) {
@@ -261,6 +265,7 @@ public final class ServerChanges {
     void retire(ServerRuntime server) {
         checks.remove(server);
         proxies.takeOut(server);
+        tls.serverDeleted(server.config().anyTls());
         var _ = server.backendRuntime().change(server, health -> health.maintain(checks.nowMs()));
         around.closeIdle(server);
         watchNameOf(server);

@@ -23,6 +23,7 @@ import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.upstream.Dispatch;
+import io.aplomb.proxy.upstream.FailedHandshake;
 import io.aplomb.sample.facts.CopiedPayload;
 import io.aplomb.sample.facts.Payload;
 import io.netty.buffer.ByteBuf;
@@ -636,7 +637,9 @@ final class ResponseDownload {
         if (exchange.retry(condition, anyByte)) {
             return;
         }
-        if (!anyByte && exchange.lostRace()) {
+        if (!anyByte && FailedHandshake.endedLater(stream)) {
+            exchange.answer(ErrorKind.CONNECT_FAILED);
+        } else if (!anyByte && exchange.lostRace()) {
             exchange.closeSilently(ErrorKind.EMPTY_RESPONSE);
         } else {
             exchange.answer(ErrorKind.EMPTY_RESPONSE);

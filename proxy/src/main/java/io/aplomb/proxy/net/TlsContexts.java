@@ -5,7 +5,6 @@ import io.aplomb.model.proxy.TlsClient;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
-import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,7 @@ public interface TlsContexts {
                 public SslHandler connectingTo(
                         TlsClient settings,
                         ByteBufAllocator allocator,
-                        SocketAddress server,
+                        String server,
                         @Nullable String serverName) {
                     throw new IllegalStateException("no TLS context for " + settings);
                 }
@@ -41,12 +40,12 @@ public interface TlsContexts {
     /**
      * The client side of a connection to a {@code server ... ssl} with these settings.
      *
-     * @param server whose former sessions may be resumed
+     * @param server its name and address: only its own former sessions are resumed
      * @param serverName for the SNI extension, null for none
      */
     SslHandler connectingTo(
             TlsClient settings,
             ByteBufAllocator allocator,
-            SocketAddress server,
+            String server,
             @Nullable String serverName);
 }

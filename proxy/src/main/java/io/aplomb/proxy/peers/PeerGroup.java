@@ -229,7 +229,9 @@ final class PeerGroup implements PeerConnection.Host {
             Channel channel = connections.newConnection(address);
             if (peer.tls() != null) {
                 channel.pipeline()
-                        .addLast(tls.connectingTo(peer.tls(), loop.allocator(), address, null));
+                        .addLast(
+                                tls.connectingTo(
+                                        peer.tls(), loop.allocator(), address.toString(), null));
             }
             prepare(channel, connection);
             ChannelFuture _ = loop.executor().register(channel);

@@ -72,7 +72,7 @@ public final class CertificateCommands {
         return begun != null && begun.contexts == running.get() ? begun : null;
     }
 
-    /** {@code show ssl cert [[*]FILE]}. */
+    /** {@code show ssl cert [[*]FILE[.ocsp]]}. */
     public synchronized String show(List<String> rest) {
         Transaction begun = ongoing();
         TlsFiles files = running.get().files();
@@ -83,11 +83,16 @@ public final class CertificateCommands {
             return out.toString();
         }
         String name = rest.getFirst();
-        if (begun != null && name.equals("*" + begun.file)) {
-            return details(name, "Unused", begun.bundle);
+        boolean pending = name.startsWith("*");
+        Target target = Target.of(pending ? name.substring(1) : name, files);
+        PemBundle bundle = files.certificates().get(target.file);
+        if (pending) {
+            bundle = begun != null && begun.file.equals(target.file) ? begun.bundle : null;
         }
-        PemBundle bundle = files.certificates().get(name);
-        if (bundle == null) {
+        if (bundle != null && target.part == Extra.OCSP) {
+            return OcspCommands.details(bundle.stapling().response());
+        }
+        if (bundle == null || target.part != null) {
             return "Can't display the certificate: Not found or the certificate is a bundle!\n";
         }
         boolean used = new FileUses(running.get()).ofCertificate(name) > 0;
@@ -216,6 +221,11 @@ public final class CertificateCommands {
             return "'del ssl cert' expects a certificate name\n";
         }
         String file = rest.getFirst();
+        Transaction begun = ongoing();
+        if (begun != null && begun.file.equals(file)) {
+            return "Can't remove the certificate: ongoing transaction for the certificate '%s'\n"
+                    .formatted(file);
+        }
         String failed = "Can't remove the certificate: certificate '" + file + "' ";
         if (!running.get().files().certificates().containsKey(file)) {
             return failed + "doesn't exist!\n\n";

@@ -52,8 +52,7 @@ final class CertificateFiles {
         for (Path file : StartupFiles.list(Path.of(path))) {
             if (own(file)) {
                 entries.add(
-                        new CertificateList.Entry(
-                                entries.size() + 1, file.toString(), LineOptions.NONE, List.of()));
+                        new CertificateList.Entry(0, file.toString(), LineOptions.NONE, List.of()));
             }
         }
         return new CertificateList(path, true, entries);

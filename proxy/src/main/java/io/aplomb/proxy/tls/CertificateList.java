@@ -25,7 +25,8 @@ record CertificateList(String name, boolean isDirectory, List<Entry> entries) {
     /**
      * One certificate of a list.
      *
-     * @param line its number from 1, by which commands tell entries of one file apart
+     * @param line its number from 1 (0 for a file found in a directory), by which commands tell
+     *     entries of one file apart
      * @param options for this certificate
      * @param filters the server names it is for, all of its own where there are none
      */

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.tls;
 
+import io.aplomb.model.proxy.CertificateSearch;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -28,12 +29,15 @@ public final class CertificateListCommands {
         TlsFiles files = running.get().files();
         boolean numbered = !rest.isEmpty() && rest.getFirst().equals("-n");
         List<String> names = numbered ? rest.subList(1, rest.size()) : rest;
+        if (names.isEmpty() && numbered) {
+            return "'show ssl crt-list -n' expects a filename or a directory\n";
+        }
         if (names.isEmpty()) {
             return files.lists().keySet().stream()
                     .map(name -> name + "\n")
                     .collect(Collectors.joining());
         }
-        CertificateList list = files.lists().get(names.getFirst());
+        CertificateList list = files.lists().get(withoutSlash(names.getFirst()));
         if (list == null) {
             return "didn't find the specified filename\n";
         }
@@ -73,7 +77,7 @@ public final class CertificateListCommands {
             return CANNOT_EDIT + wrong.getMessage() + "\n";
         }
         String file = entry.file();
-        String trouble = unfit(list, file, files);
+        String trouble = unfit(list, entry, files);
         if (trouble == null) {
             trouble = running.get().attempt(now -> now.withList(list.with(entry)));
         }
@@ -84,7 +88,18 @@ public final class CertificateListCommands {
                                 file, name, ".".repeat(new FileUses(running.get()).ofList(name)));
     }
 
-    private static @Nullable String unfit(CertificateList list, String file, TlsFiles files) {
+    private static @Nullable String unfit(
+            CertificateList list, CertificateList.Entry entry, TlsFiles files) {
+        for (String keyword : List.of("ca-file", "ca-verify-file", "crl-file")) {
+            String named = entry.options().values().get(keyword);
+            if (named != null
+                    && !named.equals(CertificateSearch.SYSTEM_CA)
+                    && !files.authorities().containsKey(named)
+                    && !files.revocations().containsKey(named)) {
+                return "'%s' : unable to load %s\n".formatted(keyword, named);
+            }
+        }
+        String file = entry.file();
         if (list.isDirectory() && !file.startsWith(list.name() + "/")) {
             return "'%s' is a directory, certificate path '%s' must contain the directory path\n"
                     .formatted(list.name(), file);
@@ -113,7 +128,11 @@ public final class CertificateListCommands {
         if (list == null) {
             return CANNOT_DELETE + "crt-list '" + name + "' does not exist!\n";
         }
-        String[] parts = rest.get(1).split(":(?=[0-9]+$)", 2);
+        String[] parts = rest.get(1).split(":", 2);
+        if (parts.length > 1 && !parts[1].matches("[0-9]+")) {
+            return CANNOT_DELETE
+                    + "wrong line number after colons in '%s'!\n".formatted(rest.get(1));
+        }
         String file = parts[0];
         String missing = missing(file, files);
         if (missing != null) {

@@ -64,6 +64,11 @@ final class CertificateText {
         return HEX.formatHex(serialNumber.toByteArray()).replaceFirst("^00(?=.)", "");
     }
 
+    static String signatureAlgorithm(String javaName) {
+        return javaName.replaceFirst("(?i)SHA([0-9]+)withRSA$", "sha$1WithRSAEncryption")
+                .replaceFirst("(?i)(.+)withECDSA", "ecdsa-with-$1");
+    }
+
     static String date(Date date) {
         return DATE.format(date.toInstant());
     }

@@ -88,7 +88,7 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
         return serverName == null ? "" : serverName.toLowerCase(Locale.ROOT);
     }
 
-    /** The highest of our versions that the client speaks; our highest when there is none. */
+    /** The highest of our versions that the client speaks; that of its hello when there is none. */
     String version(List<String> ours) {
         for (String name : ours.reversed()) {
             int code = TLS_1_0 + TlsParameters.VERSIONS.indexOf(name);
@@ -98,7 +98,11 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
                 return name;
             }
         }
-        return ours.getLast();
+        return this == UNREADABLE
+                ? ours.getLast()
+                : TlsParameters.VERSIONS.get(
+                        Math.clamp(
+                                offer.version() - TLS_1_0, 0, TlsParameters.VERSIONS.size() - 1));
     }
 
     /**

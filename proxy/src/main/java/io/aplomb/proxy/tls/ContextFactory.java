@@ -51,13 +51,12 @@ final class ContextFactory {
                                 OpenSsl.isAvailable()
                                         && plan.identity().stapling().response() != null);
 
-        SslContext context = build(builder, settings.negotiation());
+        SslContext context =
+                build(builder, settings.negotiation(), !settings.preferClientCiphers());
         if (context instanceof ReferenceCountedOpenSslServerContext boring) {
             boring.sessionContext().setSessionCacheEnabled(tuning.cachedSessions() > 0);
             boring.sessionContext().setSessionIdContext(sessionScope(plan));
-            if (settings.preferClientCiphers()) {
-                NativeContext.preferClientCiphers(boring);
-            }
+
             if (keyLog != null) {
                 NativeContext.logKeys(boring, keyLog);
             }
@@ -72,7 +71,7 @@ final class ContextFactory {
     static HeldContext restrictedServer(Site.Plan plan, PeerTrust trust, TlsTuning tuning)
             throws IOException {
         SslContextBuilder builder = serverBuilder(plan, trust, tuning).sslProvider(SslProvider.JDK);
-        if (plan.settings().noTickets()) {
+        if (plan.settings().noTickets() && tuning.cachedSessions() == 0) {
             builder.sessionTimeout(BEYOND_TICKETS.toSeconds());
         }
         offer(plan.settings().negotiation().alpn(), builder);
@@ -134,7 +133,7 @@ final class ContextFactory {
                     tuning,
                     JdkParameters.ofServer(settings.negotiation()));
         }
-        SslContext context = build(builder, settings.negotiation());
+        SslContext context = build(builder, settings.negotiation(), true);
         if (context.sessionContext() instanceof OpenSslSessionContext sessions) {
             sessions.setSessionCacheEnabled(!settings.noReuse());
             sessions.setTicketKeys(); // without keys: only switches tickets on
@@ -142,22 +141,29 @@ final class ContextFactory {
         return new HeldContext(context, tuning, null);
     }
 
-    private static SslContext build(SslContextBuilder builder, TlsServer.Negotiation negotiation)
+    private static SslContext build(
+            SslContextBuilder builder, TlsServer.Negotiation negotiation, boolean ownOrder)
             throws IOException, GeneralSecurityException {
         TlsParameters.apply(builder, negotiation);
         offer(negotiation.alpn(), builder);
         SslContext context = builder.build();
-        if (context instanceof ReferenceCountedOpenSslContext boring
-                && !NativeContext.useCiphers(
-                        boring, TlsParameters.cipherString(negotiation.ciphers()))) {
+        if (!(context instanceof ReferenceCountedOpenSslContext boring)) {
+            return context;
+        }
+        if (!NativeContext.useCiphers(boring, TlsParameters.cipherString(negotiation.ciphers()))) {
             boring.release();
             throw new GeneralSecurityException(
                     "'ciphers "
                             + negotiation.ciphers()
                             + "' leaves none that BoringSSL has; try ECDHE+AESGCM");
         }
-        if (context instanceof ReferenceCountedOpenSslContext boring
-                && !negotiation.npn().isEmpty()) {
+        NativeContext.acceptAllKeyTypes(boring);
+        if (!ownOrder) {
+            NativeContext.preferClientCiphers(boring);
+        } else if (TlsParameters.prefersAes256(negotiation)) {
+            NativeContext.preferAes256(boring);
+        }
+        if (!negotiation.npn().isEmpty()) {
             NativeContext.offerByNpn(boring, negotiation.npn());
         }
         return context;

@@ -37,8 +37,7 @@ final class EngineFacts {
 
     /**
      * {@code no-tls-tickets} (manual 5.1): sessions of TLS 1.2 are remembered here instead, by
-     * their id; BoringSSL resumes none of TLS 1.3 then. The JDK has one switch for all, on its
-     * command line.
+     * their id. The JDK has one switch for all, on its command line.
      */
     static void withoutTickets(SSLEngine engine) {
         if (engine instanceof ReferenceCountedOpenSslEngine openSsl) {
@@ -72,6 +71,10 @@ final class EngineFacts {
 
     static byte @Nullable [] masterSecret(SSLEngine engine) {
         return read(engine, SSL::getMasterKey);
+    }
+
+    static byte @Nullable [] channelBinding(SSLEngine engine) {
+        return read(engine, BoringSsl::tlsUnique);
     }
 
     /** While the handshake goes on; OpenSSL tells it that early only with TLS 1.3. */

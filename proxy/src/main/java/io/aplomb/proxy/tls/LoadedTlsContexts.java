@@ -17,7 +17,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
-import java.net.SocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -28,8 +27,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,6 +49,13 @@ public final class LoadedTlsContexts implements TlsContexts {
     private final Map<TlsServer, Sites> ofBinds = new ConcurrentHashMap<>();
     private final Map<TlsClient, HeldContext> ofServers = new ConcurrentHashMap<>();
     private final Map<TlsClient, CheckTls> ofChecks = new ConcurrentHashMap<>();
+
+    /** The settings of each server and peer: as often as there are such. */
+    private final Queue<TlsClient> users = new ConcurrentLinkedQueue<>();
+
+    /** Of servers that were given TLS by a command. */
+    private final Set<TlsClient> standby = ConcurrentHashMap.newKeySet();
+
     private final List<Bind> binds;
     private final TlsTuning tuning;
     private final AlpnChallenges challenges = new AlpnChallenges();
@@ -142,6 +150,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
         for (Other other : others) {
             attempt(other, contexts::add);
+            contexts.serverAdded(other.tls());
         }
         return contexts;
     }
@@ -215,19 +224,36 @@ public final class LoadedTlsContexts implements TlsContexts {
         attempt(other, this::add);
     }
 
+    /** The files of these settings are in use by one more server. */
+    public void serverAdded(@Nullable TlsClient settings) {
+        if (settings != null) {
+            users.add(settings);
+        }
+    }
+
+    /** They are in use until the next reload, however often this is said. */
+    public void keepInUse(TlsClient settings) {
+        standby.add(settings);
+    }
+
+    /** Undoes {@link #serverAdded}. */
+    public void serverDeleted(@Nullable TlsClient settings) {
+        users.remove(settings);
+    }
+
     /** The files in force. */
     TlsFiles files() {
         return files;
     }
 
-    /** Listeners that name the same file share its keys. Null with {@code no-tls-tickets}. */
+    /** Listeners that name the same file share its keys. Null where no session is to be resumed. */
     private @Nullable TicketKeys ticketKeys(TlsServer settings)
             throws IOException, GeneralSecurityException {
         String name = settings.ticketKeys();
-        if (settings.noTickets()) {
+        if (settings.noTickets() && tuning.cachedSessions() == 0) {
             return null;
         }
-        if (name == null) {
+        if (name == null || settings.noTickets()) {
             return RotatingTicketKeys.ofProcess(Duration.ofMillis(tuning.sessionLifetimeMs()));
         }
         for (TicketKeyFile file : ticketKeyFiles) {
@@ -260,8 +286,8 @@ public final class LoadedTlsContexts implements TlsContexts {
     }
 
     /** How servers are spoken to. */
-    Set<TlsClient> servers() {
-        return ofServers.keySet();
+    List<TlsClient> servers() {
+        return Stream.concat(users.stream(), standby.stream()).toList();
     }
 
     /**
@@ -281,13 +307,15 @@ public final class LoadedTlsContexts implements TlsContexts {
         Map<TlsClient, HeldContext> newServers = new HashMap<>();
         Map<TlsClient, CheckTls> newChecks = new HashMap<>();
         for (TlsClient settings : ofServers.keySet()) {
-            if (!next.sameAs(files, settings)) {
+            if (next.hasAllOf(settings) && !next.sameAs(files, settings)) {
                 newServers.put(settings, ContextFactory.client(settings, next, tuning));
                 newChecks.put(settings, CheckTlsContexts.of(settings, next));
             }
         }
         files = next;
         ofBinds.putAll(newBinds);
+        ofServers.keySet().removeIf(settings -> !next.hasAllOf(settings));
+        ofChecks.keySet().retainAll(ofServers.keySet());
         ofServers.putAll(newServers);
         ofChecks.putAll(newChecks);
     }
@@ -353,7 +381,7 @@ public final class LoadedTlsContexts implements TlsContexts {
     public SslHandler connectingTo(
             TlsClient settings,
             ByteBufAllocator allocator,
-            SocketAddress server,
+            String server,
             @Nullable String serverName) {
         LoadedTlsContexts newer = successor;
         if (newer != null && !ofServers.containsKey(settings)) {
@@ -367,7 +395,7 @@ public final class LoadedTlsContexts implements TlsContexts {
         SslHandler handler =
                 context.newHandler(
                         allocator,
-                        PeerTrust.sessionKey(server.toString(), expected),
+                        PeerTrust.sessionKey(server, expected),
                         !settings.noReuse() && !settings.noTickets());
         if (sent != null) {
             EngineFacts.askFor(handler.engine(), sent);

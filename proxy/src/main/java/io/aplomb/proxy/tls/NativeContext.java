@@ -57,6 +57,14 @@ final class NativeContext {
                 SSL.SSL_SELECTOR_FAILURE_CHOOSE_MY_LAST_PROTOCOL);
     }
 
+    static void acceptAllKeyTypes(ReferenceCountedOpenSslContext context) {
+        BoringSsl.acceptAllKeyTypes(SSLContext.getSslCtx(address(context)));
+    }
+
+    static void preferAes256(ReferenceCountedOpenSslContext context) {
+        BoringSsl.preferAes256(SSLContext.getSslCtx(address(context)));
+    }
+
     static void preferClientCiphers(ReferenceCountedOpenSslContext context) {
         SSLContext.clearOptions(address(context), SSL.SSL_OP_CIPHER_SERVER_PREFERENCE);
     }

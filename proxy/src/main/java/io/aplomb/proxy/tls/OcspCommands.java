@@ -45,7 +45,7 @@ public final class OcspCommands {
                 : "Certificate ID does not match any certificate.\n";
     }
 
-    private static String details(@Nullable OcspResponse response) {
+    static String details(@Nullable OcspResponse response) {
         try {
             return response == null ? "" : response.text();
         } catch (GeneralSecurityException damaged) {

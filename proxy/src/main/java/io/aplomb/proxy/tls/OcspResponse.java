@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.cert.ocsp.BasicOCSPResp;
 import org.bouncycastle.cert.ocsp.CertificateID;
 import org.bouncycastle.cert.ocsp.OCSPException;
@@ -19,6 +20,7 @@ import org.bouncycastle.cert.ocsp.RespID;
 import org.bouncycastle.cert.ocsp.RevokedStatus;
 import org.bouncycastle.cert.ocsp.SingleResp;
 import org.bouncycastle.cert.ocsp.UnknownStatus;
+import org.bouncycastle.operator.DefaultAlgorithmNameFinder;
 
 /**
  * An authority's word on one certificate (RFC 6960 section 4.2). Its signature is for clients to
@@ -74,7 +76,7 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
         }
     }
 
-    /** What {@code openssl ocsp -text} prints, up to the signature. */
+    /** What {@code openssl ocsp -text} prints, without the responder's certificates. */
     String text() throws GeneralSecurityException {
         BasicOCSPResp basic = basic(der.toArray());
         SingleResp single = basic.getResponses()[0];
@@ -82,6 +84,7 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
                 single.getCertStatus() instanceof RevokedStatus revoked
                         ? "revoked\n    Revocation Time: "
                                 + CertificateText.date(revoked.getRevocationTime())
+                                + reason(revoked)
                         : "good";
         return """
         OCSP Response Data:
@@ -97,13 +100,34 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
             This Update: %s
             Next Update: %s
         """
-                .formatted(
-                        responder(basic.getResponderId()),
-                        CertificateText.date(basic.getProducedAt()),
-                        text(id).indent(6),
-                        status,
-                        CertificateText.date(single.getThisUpdate()),
-                        CertificateText.date(single.getNextUpdate()));
+                        .formatted(
+                                responder(basic.getResponderId()),
+                                CertificateText.date(basic.getProducedAt()),
+                                text(id).indent(6),
+                                status,
+                                CertificateText.date(single.getThisUpdate()),
+                                CertificateText.date(single.getNextUpdate()))
+                + signature(basic);
+    }
+
+    private static String reason(RevokedStatus revoked) {
+        if (!revoked.hasRevocationReason()) {
+            return "";
+        }
+        int code = revoked.getRevocationReason();
+        return "\n    Revocation Reason: %s (0x%x)"
+                .formatted(CRLReason.lookup(code).toString().replace("CRLReason: ", ""), code);
+    }
+
+    private static String signature(BasicOCSPResp basic) {
+        String algorithm =
+                new DefaultAlgorithmNameFinder().getAlgorithmName(basic.getSignatureAlgOID());
+        String rows =
+                HexFormat.ofDelimiter(":")
+                        .formatHex(basic.getSignature())
+                        .replaceAll("(..:){18}", "$0\n");
+        return " \n    Signature Algorithm: %s\n    Signature Value:\n%s"
+                .formatted(CertificateText.signatureAlgorithm(algorithm), rows.indent(8));
     }
 
     static String text(CertificateID id) {
@@ -124,7 +148,9 @@ record OcspResponse(Bytes der, CertificateID id, Instant nextUpdate) {
                                 part ->
                                         BCStyle.INSTANCE.oidToDisplayName(part.getType())
                                                 + " = "
-                                                + part.getValue())
+                                                + part.getValue()
+                                                        .toString()
+                                                        .replaceFirst(".*[,+<>;].*", "\"$0\""))
                         .collect(Collectors.joining(", "));
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.tls;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -55,20 +56,33 @@ enum OpenSslError {
         return TlsFailure.causes(failed)
                 .filter(SSLException.class::isInstance)
                 .findFirst()
-                .map(cause -> named(String.valueOf(cause.getMessage())));
+                .map(
+                        cause ->
+                                cause instanceof NotSslRecordException
+                                        ? WRONG_VERSION_NUMBER
+                                        : named(String.valueOf(cause.getMessage())));
     }
 
     private static OpenSslError named(String message) {
-        String name = message.substring(message.lastIndexOf(':') + 1);
-        if (name.endsWith("_CERTIFICATE_REQUIRED")) {
-            return TLSV13_ALERT_CERTIFICATE_REQUIRED;
+        String name =
+                message.substring(message.lastIndexOf(':') + 1).strip().toUpperCase(Locale.ROOT);
+        if (name.endsWith("NO CIPHER SUITES IN COMMON")) {
+            return NO_SHARED_CIPHER;
         }
-        return name.equals("TLSV1_ALERT_UNRECOGNIZED_NAME")
-                ? TLSV1_UNRECOGNIZED_NAME
-                : Arrays.stream(values())
-                        .filter(error -> error.name().equals(name))
-                        .findFirst()
-                        .orElse(SSL_HANDSHAKE_FAILURE);
+        return Arrays.stream(values())
+                .filter(error -> bare(error.name()).equals(bare(name)))
+                .findFirst()
+                .orElse(SSL_HANDSHAKE_FAILURE);
+    }
+
+    /** The engines differ in what they put before the name of an alert; the JDK's puts nothing. */
+    private static String bare(String name) {
+        return name.replaceFirst("^(SSLV3|TLSV13?)_(ALERT_)?", "");
+    }
+
+    /** Whether it is an alert about our certificate (RFC 8446 section 6.2). */
+    boolean refusesCertificate() {
+        return this == TLSV1_ALERT_UNKNOWN_CA || name().matches(".*_ALERT_.*CERTIFICATE.*");
     }
 
     long code() {

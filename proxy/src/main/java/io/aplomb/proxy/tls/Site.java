@@ -104,12 +104,15 @@ final class Site {
         if (ticketKeys != null && !ticketKeys.at(now).equals(installedKeys)) {
             install(ticketKeys, now);
         }
+        boolean modern = hello.version(versions).equals(JdkParameters.TLS_1_3);
         SslHandler handler =
-                restricted != null && hello.version(versions).equals(JdkParameters.TLS_1_3)
+                restricted != null && modern
                         ? restricted.newHandler(allocator)
                         : context.newHandler(allocator);
         handler.setHandshakeTimeoutMillis(0); // 'timeout client' bounds it
-        if (ticketKeys == null) {
+        // In TLS 1.3 tickets stand in for the cache. Their key opens no recorded traffic there,
+        // as each resumption has a key exchange of its own (RFC 8446 section 4.2.9).
+        if (ticketKeys == null || (plan.settings().noTickets() && !modern)) {
             EngineFacts.withoutTickets(handler.engine());
         }
         if (handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {

@@ -99,9 +99,8 @@ final class TlsFileReader {
 
     private void readTrust(@Nullable String caFile, @Nullable String crlFile)
             throws IOException, GeneralSecurityException {
-        if (caFile != null
-                && !caFile.equals(CertificateSearch.SYSTEM_CA)
-                && !authorities.containsKey(caFile)) {
+        if (caFile != null && !authorities.containsKey(caFile)) {
+
             stamp(caFile);
             authorities.put(caFile, authorities(caFile));
         }
@@ -111,8 +110,11 @@ final class TlsFileReader {
         }
     }
 
-    /** Of a file, or of all files of a directory. */
+    /** Of a file, of all files of a directory, or of the machine. */
     static PemBundle authorities(String name) throws IOException, GeneralSecurityException {
+        if (name.equals(CertificateSearch.SYSTEM_CA)) {
+            return PemBundle.EMPTY.withChain(TrustedAuthorities.ofMachine());
+        }
         List<String> files =
                 StartupFiles.isDirectory(Path.of(name))
                         ? CertificateFiles.directory(name).entries().stream()

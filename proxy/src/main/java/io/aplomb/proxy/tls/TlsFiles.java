@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificates with their keys; one without any certificate was created by a command and not
  *     filled yet
  * @param lists directories among them
- * @param authorities what {@code ca-file} names, {@code @system-ca} excepted
+ * @param authorities what {@code ca-file} names
  * @param revocations what {@code crl-file} names
  */
 record TlsFiles(
@@ -153,7 +153,7 @@ record TlsFiles(
 
     private List<X509Certificate> authoritiesIn(@Nullable String file)
             throws GeneralSecurityException {
-        return CertificateSearch.SYSTEM_CA.equals(file)
+        return CertificateSearch.SYSTEM_CA.equals(file) && !authorities.containsKey(file)
                 ? TrustedAuthorities.ofMachine()
                 : loaded(authorities, file).certificates();
     }
@@ -165,6 +165,13 @@ record TlsFiles(
             throw new GeneralSecurityException("unable to load " + file);
         }
         return bundle;
+    }
+
+    /** False once a file of a deleted server was deleted too. */
+    boolean hasAllOf(TlsClient settings) {
+        return (settings.certificate() == null || certificates.containsKey(settings.certificate()))
+                && (settings.caFile() == null || authorities.containsKey(settings.caFile()))
+                && (settings.crlFile() == null || revocations.containsKey(settings.crlFile()));
     }
 
     /** Whether connections to a server would be the same with the files of before. */

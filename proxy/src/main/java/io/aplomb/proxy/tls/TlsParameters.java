@@ -72,6 +72,11 @@ final class TlsParameters {
         return known.isEmpty() ? DEFAULT_CIPHERS : known;
     }
 
+    /** In TLS 1.3, as OpenSSL does unless told otherwise. */
+    static boolean prefersAes256(TlsServer.Negotiation wanted) {
+        return wanted.cipherSuites() == null || wanted.cipherSuites().startsWith("TLS_AES_256");
+    }
+
     /** From the lowest to the highest, both included; {@code SSLv3} is the lowest we speak. */
     static List<String> versions(@Nullable String minVersion, @Nullable String maxVersion) {
         int from = index(minVersion == null ? DEFAULT_MINIMUM : minVersion, 0);

@@ -9,6 +9,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ public final class TlsSessionFacts implements TlsFacts {
     /** Follows the handshake with a server, which has not begun yet. */
     public static TlsSessionFacts connecting(Channel channel, SslHandler handler) {
         TlsSessionFacts facts = new TlsSessionFacts();
+        facts.attemptedVersion = Collections.max(List.of(handler.engine().getEnabledProtocols()));
         facts.attachTo(channel);
         facts.follow(handler);
         return facts;
@@ -84,6 +86,13 @@ public final class TlsSessionFacts implements TlsFacts {
             refusal = why;
         }
         return refusal != null;
+    }
+
+    /**
+     * Whether the server ended a handshake of TLS 1.3 that was over for us, and so read no data.
+     */
+    public boolean certificateRefused() {
+        return OpenSslError.of(refusal).filter(OpenSslError::refusesCertificate).isPresent();
     }
 
     void keepSecret(String label, String secret) {
@@ -265,7 +274,9 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public byte @Nullable [] channelBinding() {
-        return null;
+        return handler != null && handshakeDone()
+                ? EngineFacts.channelBinding(handler.engine())
+                : null;
     }
 
     /** Where no error is ignored, whoever came in had none. */

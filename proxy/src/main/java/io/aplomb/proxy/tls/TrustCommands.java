@@ -1,14 +1,13 @@
 package io.aplomb.proxy.tls;
 
 import java.security.GeneralSecurityException;
+import java.security.cert.CRLException;
 import java.security.cert.X509CRL;
-import java.security.cert.X509CRLEntry;
 import java.security.cert.X509Certificate;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
+import org.bouncycastle.asn1.x509.TBSCertList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +81,10 @@ public final class TrustCommands {
             files.forEach((name, bundle) -> out.append(line(name, bundle)));
             return out.toString();
         }
-        String[] parts = rest.getFirst().split(":(?=[0-9]+$)", 2);
+        String[] parts = rest.getFirst().split(":", 2);
+        if (parts.length > 1 && !parts[1].matches("[1-9][0-9]{0,8}")) {
+            return "wrong %s index after colons in '%s'!".formatted(kind.name, rest.getFirst());
+        }
         int number = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
         String name = parts[0];
         if (begun != null && name.equals("*" + begun.file)) {
@@ -132,32 +134,32 @@ public final class TrustCommands {
         StringBuilder out = new StringBuilder();
         out.append("Version ").append(list.getVersion());
         out.append("\nSignature Algorithm: ")
-                .append(
-                        list.getSigAlgName()
-                                .replaceFirst("SHA([0-9]+)withRSA$", "sha$1WithRSAEncryption")
-                                .replaceFirst("(.+)withECDSA", "ecdsa-with-$1"));
+                .append(CertificateText.signatureAlgorithm(list.getSigAlgName()));
         out.append("\nIssuer: ").append(CertificateText.name(list.getIssuerX500Principal()));
         out.append("\nLast Update: ").append(CertificateText.date(list.getThisUpdate()));
         if (list.getNextUpdate() != null) {
             out.append("\nNext Update: ").append(CertificateText.date(list.getNextUpdate()));
         }
-        Set<? extends X509CRLEntry> revoked = list.getRevokedCertificates();
-        out.append(revoked == null ? "\nNo Revoked Certificates.\n" : "\nRevoked Certificates:\n");
-        (revoked == null ? Set.<X509CRLEntry>of() : revoked)
-                .stream()
-                        .sorted(Comparator.comparing(X509CRLEntry::getSerialNumber))
-                        .forEach(
-                                entry ->
-                                        out.append("    Serial Number: ")
-                                                .append(
-                                                        CertificateText.hex(
-                                                                entry.getSerialNumber()))
-                                                .append("\n        Revocation Date: ")
-                                                .append(
-                                                        CertificateText.date(
-                                                                entry.getRevocationDate()))
-                                                .append('\n'));
+        TBSCertList.CRLEntry[] revoked = entries(list);
+        out.append(
+                revoked.length == 0 ? "\nNo Revoked Certificates.\n" : "\nRevoked Certificates:\n");
+        for (TBSCertList.CRLEntry entry : revoked) {
+            out.append(
+                    "    Serial Number: %s\n        Revocation Date: %s\n"
+                            .formatted(
+                                    CertificateText.hex(entry.getUserCertificate().getValue()),
+                                    CertificateText.date(entry.getRevocationDate().getDate())));
+        }
         return out.toString();
+    }
+
+    /** In the order of the file, which the JDK does not keep. */
+    private static TBSCertList.CRLEntry[] entries(X509CRL list) {
+        try {
+            return TBSCertList.getInstance(list.getTBSCertList()).getRevokedCertificates();
+        } catch (CRLException impossible) {
+            throw new IllegalStateException("it was read from this form", impossible);
+        }
     }
 
     /**
@@ -172,11 +174,11 @@ public final class TrustCommands {
         }
         String file = rest.getFirst();
         String failed = "Can't update " + file + "!\n";
-        if (!kind.in(running.get().files()).containsKey(file)) {
+        Transaction begun = ongoing();
+        if (begun == null && !kind.in(running.get().files()).containsKey(file)) {
             return "Can't replace a %s file which is not referenced by the configuration!\n%s"
                     .formatted(kind.name, failed);
         }
-        Transaction begun = ongoing();
         if (begun != null && !begun.file.equals(file)) {
             return "The ongoing transaction is about '%s' but you are trying to set '%s'\n%s"
                     .formatted(begun.file, file, failed);

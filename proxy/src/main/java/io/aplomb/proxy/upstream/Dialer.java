@@ -75,7 +75,10 @@ public final class Dialer {
                 tlsClient == null
                         ? null
                         : tls.connectingTo(
-                                tlsClient, loop.allocator(), remote, serverName(tlsClient, stream));
+                                tlsClient,
+                                loop.allocator(),
+                                server.backendRuntime().name() + "/" + server.name() + " " + remote,
+                                serverName(tlsClient, stream));
         if (ssl != null) {
             connections.tlsOpened(channel);
         }

@@ -54,4 +54,10 @@ public final class FailedHandshake extends SSLException {
             stream.serverSide().error(TlsFailure.FATAL.code(), TlsFailure.FATAL.text());
         }
     }
+
+    /** Whether that is why it broke: the connection has failed then, not the response. */
+    public static boolean endedLater(Stream stream) {
+        return stream.serverSide().tls() instanceof TlsSessionFacts facts
+                && facts.certificateRefused();
+    }
 }

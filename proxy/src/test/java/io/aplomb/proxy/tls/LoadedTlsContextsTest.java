@@ -20,7 +20,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,11 +122,7 @@ final class LoadedTlsContextsTest {
         Issued proof = Issued.root("proof");
         contexts.challenges().add("new.test", proof.certificate(), proof.key());
         SslHandler near =
-                contexts.connectingTo(
-                        authority,
-                        ByteBufAllocator.DEFAULT,
-                        new InetSocketAddress(443),
-                        "new.test");
+                contexts.connectingTo(authority, ByteBufAllocator.DEFAULT, "server", "new.test");
         EmbeddedChannel clientEnd = new EmbeddedChannel(near);
         EmbeddedChannel serverEnd = new EmbeddedChannel(contexts.acceptedOn(bind));
         shuttle(clientEnd, serverEnd);
@@ -392,7 +387,7 @@ final class LoadedTlsContextsTest {
                 contexts.connectingTo(
                         Objects.requireNonNull(target.tls()),
                         ByteBufAllocator.DEFAULT,
-                        new InetSocketAddress(443),
+                        "server",
                         name);
         EmbeddedChannel clientEnd = new EmbeddedChannel(near);
         TlsSessionFacts client = TlsSessionFacts.connecting(clientEnd, near);

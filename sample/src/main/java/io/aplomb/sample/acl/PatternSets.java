@@ -2,11 +2,13 @@ package io.aplomb.sample.acl;
 
 import io.aplomb.base.SourcePosition;
 import io.aplomb.sample.SampleResources;
+import java.security.PublicKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class PatternSets {
 
     private final SampleResources files;
+    private final Map<String, PublicKey> publicKeys = new ConcurrentHashMap<>();
     private final PatternCache cache = new PatternCache();
     private final Map<String, PatternSet> named = new LinkedHashMap<>();
     private final List<PatternSet> used = new ArrayList<>();
@@ -36,6 +39,11 @@ public final class PatternSets {
     /** How many outcomes of slow look-ups in files are remembered. */
     public void cacheSize(int entries) {
         cache.resize(entries);
+    }
+
+    /** Those that {@code jwt_verify} has read, by file: variables may name them too. Any thread. */
+    public Map<String, PublicKey> publicKeys() {
+        return publicKeys;
     }
 
     SampleResources resources() {

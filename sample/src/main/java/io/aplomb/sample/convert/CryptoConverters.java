@@ -62,8 +62,10 @@ final class CryptoConverters {
 
     /** OpenSSL's word for a digest as Java's: sha256 is SHA-256, md5 is MD5. */
     private static String digestName(String openssl) {
-        String name = openssl.toUpperCase(Locale.ROOT);
-        return name.matches("SHA\\d+") ? "SHA-" + name.substring(3) : name;
+        return openssl.toUpperCase(Locale.ROOT)
+                .replaceFirst("^RSA-", "")
+                .replaceFirst("^SHA(?:2-)?(1|[0-9]{3})", "SHA-$1")
+                .replace("512-", "512/");
     }
 
     private static CompiledConverter digest(String algorithm, int argument)
@@ -85,7 +87,7 @@ final class CryptoConverters {
     }
 
     private static CompiledConverter code(Arguments arguments) throws ArgumentException {
-        String algorithm = "Hmac" + digestName(arguments.text(0)).replace("-", "");
+        String algorithm = "Hmac" + digestName(arguments.text(0)).replace("SHA-", "SHA");
         try {
             Mac.getInstance(algorithm);
         } catch (GeneralSecurityException unknown) {
@@ -95,12 +97,13 @@ final class CryptoConverters {
         Operand key = encodedOperand(arguments, 1);
         return (context, value) -> {
             byte[] secret = decoded(key, context);
-            if (secret == null || secret.length == 0) {
+            if (secret == null) {
                 return null;
             }
             try {
                 Mac mac = Mac.getInstance(algorithm);
-                mac.init(new SecretKeySpec(secret, algorithm));
+                // Keys are padded with zeros (RFC 2104 section 2); the JDK takes no empty one.
+                mac.init(new SecretKeySpec(secret.length == 0 ? new byte[1] : secret, algorithm));
                 return Value.of(mac.doFinal(BinaryConverters.octets(value)));
             } catch (GeneralSecurityException refused) {
                 return null;

@@ -13,7 +13,6 @@ import io.aplomb.sample.CompiledConverter;
 import io.aplomb.sample.Octets;
 import io.aplomb.sample.SampleType;
 import io.aplomb.sample.Value;
-import io.aplomb.sample.facts.VariableName;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -89,7 +88,7 @@ final class JwtConverters {
 
     private static @Nullable String part(String token, int index) {
         String[] parts = token.split("\\.", -1);
-        byte[] decoded = parts.length > Math.max(1, index) ? decode(parts[index]) : null;
+        byte[] decoded = parts.length > index ? decode(parts[index]) : null;
         return decoded == null ? null : Octets.text(decoded);
     }
 
@@ -110,8 +109,14 @@ final class JwtConverters {
         if (algorithm.variable() == null && arguments.text(0).startsWith("PS")) {
             throw new ArgumentException(0, "RSASSA-PSS JWS signing not managed yet");
         }
-        VariableName variable = key.variable();
-        PublicKey publicKey = variable == null ? publicKey(arguments) : null;
+        Map<String, PublicKey> keys = arguments.patterns().publicKeys();
+        PublicKey named =
+                key.variable() == null && !arguments.text(0).startsWith("HS")
+                        ? publicKey(arguments)
+                        : null;
+        if (named != null) {
+            keys.put(arguments.text(1), named);
+        }
         return (context, value) -> {
             Value name = algorithm.value(context, SampleType.STR);
             Value secret = key.value(context, SampleType.STR);
@@ -124,7 +129,7 @@ final class JwtConverters {
                             token,
                             TextConverters.text(name),
                             TextConverters.text(secret),
-                            publicKey));
+                            keys.get(TextConverters.text(secret))));
         };
     }
 
@@ -140,12 +145,22 @@ final class JwtConverters {
             return isUnknown(algorithm) ? UNKNOWN_ALGORITHM : UNMANAGED_ALGORITHM;
         }
         int last = token.lastIndexOf('.');
-        byte[] signature = last < 0 ? null : decode(token.substring(last + 1));
-        if (signature == null || token.indexOf('.') == last) {
+        long dots = token.chars().filter(c -> c == '.').count();
+        if (dots == 0 || dots > 2) {
             return INVALID_TOKEN;
         }
+        String encoded = dots == 1 ? "" : token.substring(last + 1);
         if (java == null) {
-            return signature.length == 0 ? VERIFIED : FAILED;
+            return encoded.isEmpty() ? VERIFIED : FAILED;
+        }
+        byte[] signature = decode(encoded);
+        if (signature == null || signature.length == 0) {
+            return INVALID_TOKEN;
+        }
+        // No padding (RFC 7515 section 2); the path of a public key is no secret (RFC 8725 section
+        // 2.1).
+        if (encoded.endsWith("=") || (key != null && java.startsWith("Hmac"))) {
+            return FAILED;
         }
         byte[] signed = Octets.of(token.substring(0, last));
         try {
@@ -156,6 +171,9 @@ final class JwtConverters {
             }
             if (key == null) {
                 return UNKNOWN_CERTIFICATE;
+            }
+            if (algorithm.startsWith("ES") && signature.length % 2 != 0) {
+                return INVALID_TOKEN; // not two numbers of one size (RFC 7518 section 3.4)
             }
             Signature verifier = Signature.getInstance(java);
             verifier.initVerify(key);
@@ -169,11 +187,14 @@ final class JwtConverters {
     /** The key of a certificate or public key file; null when the argument is a plain secret. */
     private static @Nullable PublicKey publicKey(Arguments arguments) throws ArgumentException {
         String path = arguments.text(1);
-        List<String> lines = path.indexOf('/') < 0 ? null : arguments.resources().lines(path);
+        List<String> lines = arguments.resources().lines(path);
         if (lines == null) {
             return null;
         }
         String pem = String.join("\n", lines) + "\n";
+        if (!path.contains("/") && !pem.contains("-----BEGIN")) {
+            return null; // a secret that happens to be the name of a file
+        }
         try {
             if (pem.contains("BEGIN PUBLIC KEY")) {
                 return rawKey(pem);

@@ -41,6 +41,9 @@ final class CertificateFetches {
     private static final DateTimeFormatter UTC_TIME =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT);
 
+    /** Two digits of a later year would be read as one of this century. */
+    private static final int LAST_YEAR = 2099;
+
     private CertificateFetches() {}
 
     private enum Owner {
@@ -188,9 +191,9 @@ final class CertificateFetches {
     }
 
     @SuppressWarnings("JavaUtilDate") // what X509Certificate gives
-    private static Value time(Date date) {
+    private static @Nullable Value time(Date date) {
         ZonedDateTime utc = Instant.ofEpochMilli(date.getTime()).atZone(ZoneOffset.UTC);
-        return Value.of(UTC_TIME.format(utc));
+        return utc.getYear() > LAST_YEAR ? null : Value.of(UTC_TIME.format(utc));
     }
 
     /** OpenSSL's short names. */

@@ -1,8 +1,8 @@
 package io.aplomb.sample.fetch;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 
+import io.aplomb.sample.Octets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -97,7 +97,11 @@ public final class DistinguishedName {
             if (edge || (i == 0 && c == '#') || ",+\"\\<>;".indexOf(c) >= 0) {
                 out.append('\\');
             }
-            out.append(c);
+            if (c < ' ' || c > '~') {
+                out.append("\\%02X".formatted((int) c));
+            } else {
+                out.append(c);
+            }
         }
     }
 
@@ -120,7 +124,10 @@ public final class DistinguishedName {
             return null;
         }
         String dotted = dotted(identifier);
-        String text = new String(value, tag == BMP_STRING ? UTF_16BE : ISO_8859_1);
+        String text =
+                tag == BMP_STRING
+                        ? Octets.encodeUtf8(new String(value, UTF_16BE))
+                        : Octets.text(value);
         return new Entry(SHORT_NAMES.getOrDefault(dotted, dotted), text);
     }
 

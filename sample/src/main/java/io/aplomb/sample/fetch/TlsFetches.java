@@ -48,7 +48,10 @@ final class TlsFetches {
                 .gives(BOOL)
                 .reads(Requirement.CLIENT_SESSION)
                 .as(front.fetch(tls -> Value.of(tls.peerCertificate() != null)));
-        number(table, "ssl_c_verify", TlsFacts::verifyResult);
+        table.fetch("ssl_c_verify")
+                .gives(SINT)
+                .reads(Requirement.CLIENT_SESSION)
+                .as(front.fetch(tls -> tls.handshakeDone() ? Value.of(tls.verifyResult()) : null));
         number(table, "ssl_c_err", TlsFacts::leafError);
         number(table, "ssl_c_ca_err", TlsFacts::caError);
         number(table, "ssl_c_ca_err_depth", TlsFacts::caErrorDepth);

@@ -183,7 +183,7 @@ final class AdditionParser implements RuntimeParser {
     public @Nullable TlsClient standbyTls(String backend, String server) {
         BackendDraft draft = draft(backend).backend;
         return draft.servers.stream()
-                .filter(each -> draft.defaultServer.tls.enabled && each.name.equals(server))
+                .filter(each -> each.tls.prepared && each.name.equals(server))
                 .findFirst()
                 .map(each -> each.tls.build(loaded.global().tls()))
                 .orElse(null);

@@ -134,7 +134,10 @@ final class BindTlsParameters {
                         .filter(load.paths()::exists)
                         .toList();
         if (bundle.isEmpty() || load.paths().exists(path)) {
-            return List.of(load.paths().fileOrDirectory(line, base, "a certificate"));
+            return List.of(
+                    load.paths()
+                            .fileOrDirectory(line, base, "a certificate")
+                            .replaceFirst("(?<=.)/+$", ""));
         }
         var _ = line.take("a certificate");
         return bundle;

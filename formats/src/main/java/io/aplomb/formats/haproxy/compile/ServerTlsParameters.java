@@ -13,7 +13,12 @@ final class ServerTlsParameters {
     }
 
     void register(Registry<ServerDraft> registry) {
-        registry.on("ssl", (line, server) -> server.tls.enabled = true);
+        registry.on(
+                "ssl",
+                (line, server) -> {
+                    server.tls.enabled = true;
+                    server.tls.prepared = true;
+                });
         registry.on("no-ssl", (line, server) -> server.tls.enabled = false);
         registry.on(
                 "verify",

@@ -11,6 +11,9 @@ final class TlsClientDraft {
 
     boolean enabled;
 
+    /** Whether {@code ssl} was said, if only before a {@code no-ssl}. */
+    boolean prepared;
+
     /** Null: as {@code ssl-server-verify} says. */
     @Nullable Boolean verify;
 
@@ -38,6 +41,7 @@ final class TlsClientDraft {
     TlsClientDraft copy() {
         TlsClientDraft copy = new TlsClientDraft();
         copy.enabled = enabled;
+        copy.prepared = prepared;
         copy.verify = verify;
         copy.caFile = caFile;
         copy.crlFile = crlFile;

@@ -13,8 +13,10 @@ final class TlsVersions {
     private TlsVersions() {}
 
     static String read(Line line) throws Refusal {
+        boolean lowerBound = line.last().is("ssl-min-ver");
         String name = line.oneOf("TLS version", NAMES);
-        if (name.equals("SSLv3")) {
+        // As a lower bound it asks for nothing that is missing.
+        if (name.equals("SSLv3") && !lowerBound) {
             throw line.error(line.last(), "SSLv3 is not available", "use TLSv1.2 or newer");
         }
         return name;

@@ -1,0 +1,109 @@
+package io.aplomb.linux;
+
+import java.io.IOException;
+import java.lang.foreign.MemorySegment;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Finds functions that a shared library of this process has and does not export, by the symbol
+ * table of its file (elf(5), 64 bits, little-endian). An address is given out only where memory
+ * holds the very code that the file has. Any thread.
+ */
+public final class LoadedLibrary {
+    // Offsets in Elf64_Ehdr, Elf64_Shdr and Elf64_Sym.
+    private static final int E_SHOFF = 0x28;
+    private static final int E_SHNUM = 0x3C;
+    private static final int SH_TYPE = 4;
+    private static final int SH_OFFSET = 0x18;
+    private static final int SH_SIZE = 0x20;
+    private static final int SH_LINK = 0x28;
+    private static final int ST_VALUE = 8;
+    private static final int ST_SIZE = 16;
+
+    private static final int SECTION_BYTES = 64;
+    private static final int SYMBOL_BYTES = 24;
+    private static final int SHT_SYMTAB = 2;
+
+    /**
+     * The smallest page. The first has the layout of all others, and the identifier of the build.
+     */
+    private static final int PAGE_BYTES = 4096;
+
+    private final ByteBuffer file;
+    private final long base;
+
+    private LoadedLibrary(byte[] file, long base) {
+        this.file = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
+        this.base = base;
+    }
+
+    /**
+     * Empty when no such library is loaded.
+     *
+     * @param name the beginning of the name it was loaded under
+     * @param file its content, which is trusted as its code is
+     */
+    public static Optional<LoadedLibrary> find(String name, byte[] file) throws IOException {
+        return Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1).stream()
+                .filter(line -> line.contains("/" + name) && line.matches("\\S+ r... 0+ .*"))
+                .map(line -> Long.parseUnsignedLong(line, 0, line.indexOf('-'), 16))
+                .map(base -> new LoadedLibrary(file, base))
+                .filter(library -> library.isAsInFile(0, PAGE_BYTES))
+                .findFirst();
+    }
+
+    /** Empty when the table lacks it, or was stripped. */
+    public Optional<MemorySegment> function(String name) {
+        for (int index = 0; index < file.getChar(E_SHNUM); index++) {
+            if (file.getInt(section(index) + SH_TYPE) == SHT_SYMTAB) {
+                return function((name + "\0").getBytes(StandardCharsets.US_ASCII), section(index));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<MemorySegment> function(byte[] name, int table) {
+        int names = number(section(file.getInt(table + SH_LINK)) + SH_OFFSET);
+        int first = number(table + SH_OFFSET);
+        int end = first + number(table + SH_SIZE);
+        for (int symbol = first; symbol < end; symbol += SYMBOL_BYTES) {
+            int from = names + file.getInt(symbol);
+            if (Arrays.equals(
+                    name,
+                    0,
+                    name.length,
+                    file.array(),
+                    from,
+                    Math.min(from + name.length, file.limit()))) {
+                int offset = number(symbol + ST_VALUE);
+                return isAsInFile(offset, number(symbol + ST_SIZE))
+                        ? Optional.of(MemorySegment.ofAddress(base + offset))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isAsInFile(int offset, int sizeBytes) {
+        return sizeBytes > 0
+                && offset + sizeBytes <= file.limit()
+                && MemorySegment.ofAddress(base + offset)
+                        .reinterpret(sizeBytes)
+                        .asByteBuffer()
+                        .equals(file.slice(offset, sizeBytes));
+    }
+
+    private int section(int index) {
+        return number(E_SHOFF) + index * SECTION_BYTES;
+    }
+
+    private int number(int offset) {
+        return Math.toIntExact(file.getLong(offset));
+    }
+}
