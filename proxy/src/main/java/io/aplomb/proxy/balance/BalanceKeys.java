@@ -31,13 +31,11 @@ public final class BalanceKeys {
         public static final UriPart DEFAULT = new UriPart(false, 0, 0, false);
     }
 
-    /** The key of {@code balance uri}; absent only if {@code path-only} finds no path. */
+    /** The key of {@code balance uri}; empty if {@code path-only} finds no path. */
     public static KeyRange uri(byte[] bytes, int offset, int length, UriPart part) {
         int limit = offset + length;
         int start = part.pathOnly() ? pathStart(bytes, offset, limit) : offset;
-        if (start < 0) {
-            return KeyRange.ABSENT;
-        }
+        
         if (part.maxLength() > 0) {
             limit = Math.min(limit, start + part.maxLength());
         }
@@ -71,9 +69,7 @@ public final class BalanceKeys {
             if (valueStart <= end
                     && bytes[valueStart - 1] == '='
                     && startsWith(bytes, start, name)) {
-                return valueStart == end
-                        ? KeyRange.ABSENT
-                        : new KeyRange(valueStart, end - valueStart);
+                return  new KeyRange(valueStart, end - valueStart);
             }
             start = end + 1;
         }
@@ -138,8 +134,8 @@ public final class BalanceKeys {
         int colon = indexOf(bytes, offset, limit, ':');
         boolean hasAuthority =
                 colon + 2 < limit && bytes[colon + 1] == '/' && bytes[colon + 2] == '/';
-        int slash = indexOf(bytes, hasAuthority ? colon + 3 : offset, limit, '/');
-        return slash == limit ? -1 : slash;
+        return indexOf(bytes, hasAuthority ? colon + 3 : offset, limit, '/');
+        
     }
 
     private static int indexOf(byte[] bytes, int start, int limit, char wanted) {

@@ -39,7 +39,10 @@ public interface Candidate {
      */
     boolean saturated();
 
-    /** The name of the server in its backend. */
+    /** True if it is saturated and its own queue has the length of {@code maxqueue}, if any. */
+default boolean queueFull() { return saturated(); }
+
+/** The name of the server in its backend. */
     String name();
 
     /** First place of this server on the hash ring ({@code hash-key id}). */

@@ -24,14 +24,16 @@ final class HashRing<C extends Candidate> {
     private List<C> servers = List.of();
     private long[] places = {};
     private long[] weightUpTo = {};
-    private int cursor;
+    
+/** The place last given to a request without a key; -1 for none. */
+private int cursor = -1;
 
     HashRing(int balanceFactorPercent) {
         this.balanceFactorPercent = balanceFactorPercent;
     }
 
     void rebuild(List<? extends C> candidates) {
-        servers = new ArrayList<>(Usable.<C>of(candidates));
+        long[] former = places;servers = new ArrayList<>(Usable.<C>of(candidates));
         weightUpTo = new long[servers.size() + 1];
         for (int i = 0; i < servers.size(); i++) {
             weightUpTo[i + 1] = weightUpTo[i] + servers.get(i).effectiveWeight();
@@ -45,7 +47,18 @@ final class HashRing<C extends Candidate> {
             }
         }
         Arrays.sort(places);
-    }
+cursor = cursor < 0 ? -1 : survivor(former, cursor);
+}
+
+/** Where a place of the former ring is now, or the next one that is left; -1 for none. */
+private int survivor(long[] former, int from) {
+for (int step = 0; step < former.length && places.length > 0; step++) {
+int position = position(former[(from + step) % former.length]);
+int at = nearest(position);
+if (position(places[at]) == position) { return at; }
+}
+return -1;
+}
 
     /** Packs position and server so that the natural order of longs is the order on the ring. */
     private static long place(int position, int server) {
@@ -111,13 +124,13 @@ final class HashRing<C extends Candidate> {
         int size = places.length;
         C avoided = null;
         for (int step = 0; step < size; step++) {
-            int at = (int) (((long) cursor + step) % size);
+            int at = (cursor + 1 + step) % size;
             C server = serverAt(at);
             if (server.saturated()) {
                 continue;
             }
             if (!selection.avoids(server)) {
-                cursor = at + 1;
+                cursor = at;
                 return server;
             }
             avoided = server;

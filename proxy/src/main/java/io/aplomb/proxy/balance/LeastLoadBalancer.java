@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server with the least load for its weight; among equals the one chosen least recently.
+ * The server with the least load for its weight; among equals the one whose load or weight changed least recently.
  *
  * <p>With C connections in progress and weight W: {@code leastconn} takes an idle server, else the
  * least (C+1)/W, so that the connection to come counts too, as HAProxy does; {@code sed} (shortest
@@ -25,15 +25,19 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
 
     private final Rule rule;
     private List<Recent<C>> servers = List.of();
-    private long choices;
+    private long changes;
 
     private static final class Recent<C extends Candidate> extends Usable.Entry<C> {
-        long lastChoice;
+        long lastChange;
 
-        Recent(C candidate, long lastChoice) {
+        Recent(C candidate, long lastChange) {
             super(candidate);
-            this.lastChoice = lastChoice;
+            this.lastChange = lastChange;
         }
+
+/** Manual 5.2 "maxqueue": a server's own queue is filled before the backend's. */
+@Override
+boolean isFull() { return candidate.queueFull(); }
     }
 
     LeastLoadBalancer(Rule rule) {
@@ -44,11 +48,11 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
     public void update(List<? extends C> candidates) {
         Map<Integer, Long> former = new HashMap<>();
         for (Recent<C> server : servers) {
-            former.put(server.candidate.id(), server.lastChoice);
+            if (server.weight == server.candidate.effectiveWeight()) {former.put(server.candidate.id(), server.lastChange);}
         }
         var next = new ArrayList<Recent<C>>();
         for (C candidate : Usable.<C>of(candidates)) {
-            next.add(new Recent<>(candidate, former.getOrDefault(candidate.id(), ++choices)));
+            next.add(new Recent<>(candidate, former.getOrDefault(candidate.id(), ++changes)));
         }
         servers = next;
     }
@@ -59,11 +63,19 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
         if (chosen == null) {
             return null;
         }
-        chosen.lastChoice = ++choices;
+        chosen.lastChange = ++changes;
         return chosen.candidate;
     }
 
-    private boolean better(Recent<C> one, Recent<C> best) {
+    @Override
+public boolean followsLoad() { return true; }
+
+@Override
+public void released(C server) {
+for (Recent<C> each : servers) { if (each.candidate == server) { each.lastChange = ++changes; } }
+}
+
+private boolean better(Recent<C> one, Recent<C> best) {
         long connections = one.candidate.activeConnections();
         long bestConnections = best.candidate.activeConnections();
         boolean idle = connections == 0;
@@ -76,7 +88,7 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
                         : Long.compare(
                                 (connections + 1) * best.weight,
                                 (bestConnections + 1) * one.weight);
-        return order < 0 || (order == 0 && one.lastChoice < best.lastChoice);
+        return order < 0 || (order == 0 && one.lastChange < best.lastChange);
     }
 
     @Override

@@ -17,13 +17,16 @@ final class ServerMap<C extends Candidate> {
     private List<C> places = List.of();
     private int cursor;
 
+/** Of all weights that there ever were, so that the cursor keeps its meaning. */
+private BigInteger divisor = BigInteger.ZERO;
+
     void rebuild(List<? extends C> candidates) {
         List<C> servers = Usable.<C>of(candidates);
         int[] weights = servers.stream().mapToInt(Candidate::effectiveWeight).toArray();
-        int divisor = greatestCommonDivisor(weights);
+        for (int weight : weights) { divisor = divisor.gcd(BigInteger.valueOf(weight)); }
         int total = 0;
         for (int i = 0; i < weights.length; i++) {
-            weights[i] /= divisor;
+            weights[i] /= divisor.intValue();
             total += weights[i];
         }
         int[] scores = new int[weights.length];
@@ -32,7 +35,7 @@ final class ServerMap<C extends Candidate> {
             next.add(servers.get(nextServer(scores, weights, total)));
         }
         places = next;
-        cursor = cursor < places.size() ? cursor : 0;
+        
     }
 
     private static int nextServer(int[] scores, int[] weights, int total) {
@@ -50,13 +53,7 @@ final class ServerMap<C extends Candidate> {
         return best;
     }
 
-    private static int greatestCommonDivisor(int[] weights) {
-        BigInteger divisor = BigInteger.ZERO;
-        for (int weight : weights) {
-            divisor = divisor.gcd(BigInteger.valueOf(weight));
-        }
-        return Math.max(1, divisor.intValue());
-    }
+    
 
     /** The server at a hash, or the next other one if that one is avoided. */
     @Nullable C byHash(int hash, Selection selection) {
@@ -78,7 +75,7 @@ final class ServerMap<C extends Candidate> {
     @Nullable C inTurn(Selection selection) {
         int size = places.size();
         C avoided = null;
-        int avoidedAt = 0;
+        int avoidedAt = 0;cursor = cursor < size ? cursor : 0;
         for (int step = 0; step < size; step++) {
             int at = (cursor + step) % size;
             C server = places.get(at);

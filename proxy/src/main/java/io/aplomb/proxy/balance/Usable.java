@@ -35,7 +35,7 @@ final class Usable {
         E avoided = null;
         for (int i = 0; i < entries.size(); i++) {
             E entry = entries.get(i);
-            if (entry.candidate.saturated()) {
+            if (entry.isFull()) {
                 continue;
             }
             if (selection.avoids(entry.candidate)) {
@@ -56,5 +56,7 @@ final class Usable {
             this.candidate = candidate;
             this.weight = candidate.effectiveWeight();
         }
+
+boolean isFull() { return candidate.saturated(); }
     }
 }

@@ -1,5 +1,7 @@
 package io.aplomb.proxy.runtime;
 
+import io.aplomb.model.proxy.Balance;
+import java.util.function.Predicate;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.model.proxy.BackendPart;
@@ -38,7 +40,7 @@ public final class BackendRuntime implements ProxyFacts {
     private final Rate requestRate;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Balancer<ServerRuntime> balancer;
+    private final Rotation rotation;
     private final WaitQueue queue = new WaitQueue();
     private final HeldRequests held;
     private final DynamicCookies dynamicCookies;
@@ -49,8 +51,8 @@ public final class BackendRuntime implements ProxyFacts {
 
     private volatile int waiting;
     private volatile int waitingInServers;
-    private volatile int usableServers;
-    private volatile boolean onBackups;
+    
+    
     private volatile Safeguards safeguards;
     private volatile long lastSessionMs = -1;
     private long sequence;
@@ -71,7 +73,7 @@ public final class BackendRuntime implements ProxyFacts {
                 part.servers().stream()
                         .map(server -> new ServerRuntime(server, this, loops, nowMs))
                         .toList();
-        this.balancer = BalancerChoice.of(part);
+        this.rotation = new Rotation(part);
         this.safeguards = Safeguards.of(this, part.resilience());
         this.held =
                 new HeldRequests(
@@ -119,13 +121,13 @@ public final class BackendRuntime implements ProxyFacts {
             change.accept(next);
             servers = List.copyOf(next);
             held.limits(part.hold());
-            boolean before = usableServers > 0;
+            boolean before = rotation.size() > 0;
             refresh();
-            outages.observe(before, usableServers > 0, nowMs());
+            outages.observe(before, rotation.size() > 0, nowMs());
         } finally {
             lock.unlock();
         }
-        servers.forEach(this::grantFreeSlots);
+        grantFreeSlots();
     }
 
     /** Whether frontends may choose it ({@code publish backend}). */
@@ -147,8 +149,8 @@ public final class BackendRuntime implements ProxyFacts {
         List<Leaving> sentBack = new ArrayList<>();
         lock.lock();
         try {
-            servers.forEach(server -> drainQueue(server, sentBack));
-            drainQueue(null, sentBack);
+            servers.forEach(server -> drainQueue(server, _ -> true, sentBack));
+            drainQueue(null, _ -> true, sentBack);
         } finally {
             lock.unlock();
         }
@@ -193,7 +195,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     /** Whether only backup servers are left. */
     public boolean onBackups() {
-        return onBackups;
+        return rotation.onBackups();
     }
 
     /** Longest the backend's own queue ever was. */
@@ -266,7 +268,7 @@ public final class BackendRuntime implements ProxyFacts {
                 }
             }
             refresh();
-            outages.continueFrom(previous.outages, usableServers > 0, nowMs());
+            outages.continueFrom(previous.outages, rotation.size() > 0, nowMs());
             previous.successor = sameProtocol ? this : null;
         } finally {
             lock.unlock();
@@ -278,27 +280,27 @@ public final class BackendRuntime implements ProxyFacts {
      * {@link Assignment.Outcome#QUEUED} the waiter is called later, unless cancelled.
      */
     public void assign(Wish wish, Waiter waiter, Assignment result) {
-        lock.lock();
-        try {
-            wakeServers();
-            ServerRuntime preferred = wish.preferred();
-            if (preferred != null
-                    && (preferred.usable() || wish.evenIfDown() || persists(preferred))) {
-                take(preferred, wish, waiter, result);
-                return;
-            }
-            ServerRuntime chosen = balancer.pick(wish.selection());
-            if (chosen != null) {
-                take(chosen, wish, waiter, result);
-            } else if (usableServers == 0 && !wish.waitsForServers()) {
-                result.noServer();
-            } else {
-                result.queued(enqueue(queue, null, wish, waiter));
-            }
-        } finally {
-            lock.unlock();
-        }
-    }
+lock.lock();
+try { wakeServers(); choose(wish, waiter, result); } finally { lock.unlock(); }
+if (result.outcome() == Assignment.Outcome.QUEUED) {
+// Slots are given back without the lock: who did so meanwhile saw nobody waiting.
+grantFreeSlots();
+}
+}
+
+private void choose(Wish wish, Waiter waiter, Assignment result) {
+ServerRuntime preferred = wish.preferred();
+if (preferred != null && (preferred.usable() || wish.evenIfDown() || persists(preferred))) {
+take(preferred, wish, waiter, result);
+return;
+}
+// While others wait all servers are full, and asking would only cost them their turns.
+boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
+ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
+if (chosen != null) { take(chosen, wish, waiter, result);
+} else if (rotation.size() == 0 && !wish.waitsForServers()) { result.noServer();
+} else { result.queued(enqueue(queue, null, wish, waiter)); }
+}
 
     /** A drained server goes on serving those who belong to it. */
     private static boolean persists(ServerRuntime server) {
@@ -306,7 +308,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     private void take(ServerRuntime server, Wish wish, Waiter waiter, Assignment result) {
-        if (server.sessions().tryIncrement(server.dynamicMaxConn())) {
+        if (server.queued() == 0 && server.sessions().tryIncrement(server.dynamicMaxConn())) {
             server.usedAt(nowMs());
             lastSessionMs = server.lastSessionMs();
             LiveFailures failures = server.failures();
@@ -321,7 +323,7 @@ public final class BackendRuntime implements ProxyFacts {
         if (maxQueue > 0 && server.queue().size() >= maxQueue && wish.preferred() == server) {
             // The server's own queue is full: persistence gives way to any other server.
             wish.prefer(null, false);
-            ServerRuntime other = balancer.pick(wish.selection().avoid(server));
+            ServerRuntime other = rotation.pick(wish.selection().avoid(server));
             if (other != null && other != server) {
                 take(other, wish, waiter, result);
                 return;
@@ -390,7 +392,7 @@ public final class BackendRuntime implements ProxyFacts {
                         where.granted(),
                         wish.priorityClass(),
                         nowMs() + wish.priorityOffsetMs(),
-                        sequence++);
+                        sequence++, wish.isBound());
         where.add(ticket);
         publishQueues(server);
         return ticket;
@@ -429,7 +431,7 @@ public final class BackendRuntime implements ProxyFacts {
      * @return how many are left on the server, before that
      */
     public int release(ServerRuntime server) {
-        int left = server.sessions().decrement();
+        int left = server.sessions().decrement();if (rotation.followsLoad()) { lock.lock(); try { rotation.released(server); } finally { lock.unlock(); } }
         ServerRuntime heir = server.newest();
         if (heir.backendRuntime().waiting > 0 || heir.queued() > 0) {
             heir.backendRuntime().grantFreeSlots(heir);
@@ -437,7 +439,14 @@ public final class BackendRuntime implements ProxyFacts {
         return left;
     }
 
-    /** Hands out what slots the server has to those who wait. */
+    private void grantFreeSlots() {
+for (ServerRuntime server : servers) {
+int limit = server.dynamicMaxConn();
+if ((waiting > 0 || server.queued() > 0) && (limit == 0 || server.sessions().current() < limit)) { grantFreeSlots(server); }
+}
+}
+
+/** Hands out what slots the server has to those who wait. */
     private void grantFreeSlots(ServerRuntime server) {
         List<Leaving> granted = new ArrayList<>();
         lock.lock();
@@ -452,13 +461,11 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     private void collectGrants(ServerRuntime server, List<Leaving> granted) {
-        if (!server.usable() && !persists(server)) {
-            return;
-        }
+        
         while (true) {
             // Only a server that takes new clients may empty the backend's queue.
             WaitQueue source =
-                    server.usable() && server.effectiveWeight() > 0 && inRotation(server)
+                    rotation.includes(server)
                             ? WaitQueue.moreUrgent(server.queue(), queue)
                             : server.queue();
             if (source == null || source.size() == 0) {
@@ -475,9 +482,7 @@ public final class BackendRuntime implements ProxyFacts {
         }
     }
 
-    private boolean inRotation(ServerRuntime server) {
-        return server.config().backup() == onBackups;
-    }
+    
 
     private void publishQueues(@Nullable ServerRuntime server) {
         if (server != null) {
@@ -514,9 +519,8 @@ public final class BackendRuntime implements ProxyFacts {
             lock.unlock();
         }
         sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
-        if (server.usable()) {
-            grantFreeSlots(server);
-        }
+        // Not to this one alone: a backup may have taken its place.
+grantFreeSlots();
         return outcome;
     }
 
@@ -525,14 +529,14 @@ public final class BackendRuntime implements ProxyFacts {
         boolean shutdown = false;
         boolean shutdownBackups = false;
         boolean changed = false;
-        boolean hadServers = usableServers > 0;
+        boolean hadServers = rotation.size() > 0;
         for (HealthEffect effect : effects) {
             switch (effect) {
                 case HealthEffect.Republish _ -> {
                     publish(server);
                     changed = true;
                 }
-                case HealthEffect.RequeuePending _ -> drainQueue(server, sentBack);
+                case HealthEffect.RequeuePending _ -> drainQueue(server, ticket -> !ticket.bound(), sentBack);
                 case HealthEffect.LimitConnections(int maxConn) -> server.maxConn(maxConn);
                 case HealthEffect.ShutdownSessions _ -> shutdown = true;
                 case HealthEffect.ShutdownBackupSessions _ ->
@@ -545,8 +549,7 @@ public final class BackendRuntime implements ProxyFacts {
         List<HealthOutcome.Line> lines = new ArrayList<>();
         FarmCounts counts =
                 new FarmCounts(
-                        usable(false).size(),
-                        usable(true).size(),
+                        Rotation.usable(servers, false).size(), Rotation.usable(servers, true).size(),
                         server.sessions().current(),
                         sentBack.size(),
                         server.queue().size());
@@ -555,7 +558,7 @@ public final class BackendRuntime implements ProxyFacts {
                 lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailed()));
             }
         }
-        if (hadServers && usableServers == 0) {
+        if (hadServers && rotation.size() == 0) {
             String kind = config.frontend() == null ? "backend " : "proxy ";
             lines.add(
                     new HealthOutcome.Line(
@@ -568,10 +571,10 @@ public final class BackendRuntime implements ProxyFacts {
 
     private void publish(ServerRuntime server) {
         ServerHealth health = server.health();
-        boolean before = usableServers > 0;
+        boolean before = rotation.size() > 0;
         server.publish(health, nowMs());
         refresh();
-        outages.observe(before, usableServers > 0, nowMs());
+        outages.observe(before, rotation.size() > 0, nowMs());
     }
 
     /** Reads a server's health, consistently. */
@@ -589,11 +592,9 @@ public final class BackendRuntime implements ProxyFacts {
         return outages;
     }
 
-    private void drainQueue(@Nullable ServerRuntime server, List<Leaving> sentBack) {
+    private void drainQueue(@Nullable ServerRuntime server,Predicate<Ticket> leaves, List<Leaving> sentBack) {
         WaitQueue where = server == null ? queue : server.queue();
-        for (Ticket ticket = where.takeFirst(); ticket != null; ticket = where.takeFirst()) {
-            sentBack.add(new Leaving(ticket, where.position(ticket)));
-        }
+        for (Ticket ticket : where.tickets()) { if (leaves.test(ticket) && where.remove(ticket)) { sentBack.add(new Leaving(ticket, where.position(ticket))); } }
         publishQueues(server);
     }
 
@@ -613,35 +614,9 @@ public final class BackendRuntime implements ProxyFacts {
             // A server that often fails is better than none.
             servers.forEach(server -> server.eject(false));
         }
-        List<ServerRuntime> active = usable(false);
-        List<ServerRuntime> rotation = active;
-        if (active.isEmpty()) {
-            List<ServerRuntime> backups = usable(true);
-            rotation = part.allBackups() || backups.isEmpty() ? backups : backups.subList(0, 1);
-        }
-        onBackups = active.isEmpty() && !rotation.isEmpty();
-        usableServers = rotation.size();
-        balancer.update(balancer.keepsPlaces() && !onBackups ? weighty() : rotation);
-    }
+        rotation.update(servers); }
 
-    /** The active servers, whatever their state. */
-    private List<ServerRuntime> weighty() {
-        return servers.stream()
-                .filter(server -> !server.config().backup() && server.effectiveWeight() > 0)
-                .toList();
-    }
-
-    private List<ServerRuntime> usable(boolean backup) {
-        return servers.stream()
-                .filter(
-                        server ->
-                                server.config().backup() == backup
-                                        && server.usable()
-                                        && server.effectiveWeight() > 0)
-                .toList();
-    }
-
-    private long nowMs() {
+private long nowMs() {
         return clock.monotonicNs() / 1_000_000;
     }
 
@@ -664,7 +639,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     @Override
     public int usableServers() {
-        return usableServers;
+        return rotation.size();
     }
 
     @Override
@@ -728,7 +703,7 @@ public final class BackendRuntime implements ProxyFacts {
     public long usableWeight() {
         long weight = 0;
         for (ServerRuntime server : servers) {
-            if (server.usable() && inRotation(server)) {
+            if (rotation.includes(server)) {
                 weight += server.effectiveWeight();
             }
         }

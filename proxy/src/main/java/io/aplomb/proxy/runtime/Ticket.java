@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param server whose queue it is; null for the backend's own
  * @param grantedBefore how many had left that queue for a server when it came
  * @param dueMs time of arrival plus priority offset
+ * @param bound whether it stays in the queue of a server that goes down
  */
 public record Ticket(
         Waiter waiter,
@@ -15,7 +16,7 @@ public record Ticket(
         long grantedBefore,
         int priorityClass,
         long dueMs,
-        long sequence) {
+        long sequence, boolean bound) {
 
     /** Tickets are told apart by identity of arrival. */
     @Override

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.runtime;
 
+import java.util.List;
 import java.util.Comparator;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,10 @@ final class WaitQueue {
         return waiting.pollFirst();
     }
 
-    /** How many have left for a server. */
+    /** All, in their order. */
+List<Ticket> tickets() { return List.copyOf(waiting); }
+
+/** How many have left for a server. */
     long granted() {
         return granted;
     }

@@ -14,7 +14,7 @@ public final class Wish {
 
     private final Selection selection;
     private @Nullable ServerRuntime preferred;
-    private boolean evenIfDown;
+    private boolean evenIfDown;private boolean bound;
     private boolean waitsForServers;
     private int priorityClass;
     private int priorityOffsetMs;
@@ -27,7 +27,7 @@ public final class Wish {
     public Wish reset(long nowMs) {
         selection.reset(nowMs);
         preferred = null;
-        evenIfDown = false;
+        evenIfDown = false;bound = false;
         waitsForServers = false;
         priorityClass = 0;
         priorityOffsetMs = 0;
@@ -52,7 +52,10 @@ public final class Wish {
         return this;
     }
 
-    public Selection selection() {
+    /** Stays in the queue of a server that goes down. */
+public Wish bound(boolean stays) { bound = stays; return this; }
+
+public Selection selection() {
         return selection;
     }
 
@@ -64,7 +67,9 @@ public final class Wish {
         return evenIfDown;
     }
 
-    boolean waitsForServers() {
+    boolean isBound() { return bound; }
+
+boolean waitsForServers() {
         return waitsForServers;
     }
 

@@ -33,7 +33,7 @@ class BalanceKeysTest {
         "a=1&id=alice&b=2, alice",
         "xid=1&id=2, 2",
         "id&id=3, 3",
-        "id=, -",
+        "id=, ''",
         "ID=4, -",
         "a=1, -",
         "'', -",

@@ -79,7 +79,7 @@ class RoundRobinBalancerTest {
         a.maxConnections(1).connections(1);
         assertThat(picks(balancer, 50)).doesNotContain("a");
         a.connections(0);
-        assertThat(picks(balancer, 50)).doesNotContain("aaaa");
+        assertThat(count(picks(balancer, 100), "a")).isBetween(58L, 66L);
     }
 
     @Test
