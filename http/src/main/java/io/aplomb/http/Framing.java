@@ -32,15 +32,16 @@ public final class Framing {
         if (status == SWITCHING_PROTOCOLS) {
             return BodyKind.TUNNEL; // RFC 9110 section 15.2.2
         }
+        if (requestMethod == HttpMethod.CONNECT && status >= 200 && status < 300) {
+            return BodyKind.TUNNEL; // rule 2; also 204, by RFC 9110 section 9.3.6
+        }
         if (requestMethod == HttpMethod.HEAD
                 || status < 200
                 || status == NO_CONTENT
                 || status == NOT_MODIFIED) {
             return BodyKind.NONE; // rule 1
         }
-        if (requestMethod == HttpMethod.CONNECT && status < 300) {
-            return BodyKind.TUNNEL; // rule 2
-        }
+
         if (response.hasTransferEncoding()) {
             return response.isChunked() ? BodyKind.CHUNKED : BodyKind.UNTIL_CLOSE; // rule 4
         }

@@ -35,7 +35,7 @@ public final class BalanceKeys {
     public static KeyRange uri(byte[] bytes, int offset, int length, UriPart part) {
         int limit = offset + length;
         int start = part.pathOnly() ? pathStart(bytes, offset, limit) : offset;
-        
+
         if (part.maxLength() > 0) {
             limit = Math.min(limit, start + part.maxLength());
         }
@@ -69,7 +69,7 @@ public final class BalanceKeys {
             if (valueStart <= end
                     && bytes[valueStart - 1] == '='
                     && startsWith(bytes, start, name)) {
-                return  new KeyRange(valueStart, end - valueStart);
+                return new KeyRange(valueStart, end - valueStart);
             }
             start = end + 1;
         }
@@ -135,7 +135,6 @@ public final class BalanceKeys {
         boolean hasAuthority =
                 colon + 2 < limit && bytes[colon + 1] == '/' && bytes[colon + 2] == '/';
         return indexOf(bytes, hasAuthority ? colon + 3 : offset, limit, '/');
-        
     }
 
     private static int indexOf(byte[] bytes, int start, int limit, char wanted) {

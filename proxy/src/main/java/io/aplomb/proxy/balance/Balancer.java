@@ -29,19 +29,21 @@ public interface Balancer<C extends Candidate> {
     @Nullable C pick(Selection selection);
 
     /**
-     * True if servers that are not usable keep their keys or turns: then {@link #update} wants to know of
-     * all servers of the group.
+     * True if servers that are not usable keep their keys or turns: then {@link #update} wants to
+     * know of all servers of the group.
      */
     default boolean keepsPlaces() {
         return false;
     }
 
     /** True if it wants to hear of {@link #released}. */
-default boolean followsLoad() { return false; }
+    default boolean followsLoad() {
+        return false;
+    }
 
-/** A request has left that server. */
-default void released(C server) {}
+    /** A request has left that server. */
+    default void released(C server) {}
 
-/** True if weight changes take effect at once, so that {@code slowstart} works. */
+    /** True if weight changes take effect at once, so that {@code slowstart} works. */
     boolean dynamic();
 }

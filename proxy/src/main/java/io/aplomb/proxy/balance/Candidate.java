@@ -40,9 +40,11 @@ public interface Candidate {
     boolean saturated();
 
     /** True if it is saturated and its own queue has the length of {@code maxqueue}, if any. */
-default boolean queueFull() { return saturated(); }
+    default boolean queueFull() {
+        return saturated();
+    }
 
-/** The name of the server in its backend. */
+    /** The name of the server in its backend. */
     String name();
 
     /** First place of this server on the hash ring ({@code hash-key id}). */

@@ -24,16 +24,17 @@ final class HashRing<C extends Candidate> {
     private List<C> servers = List.of();
     private long[] places = {};
     private long[] weightUpTo = {};
-    
-/** The place last given to a request without a key; -1 for none. */
-private int cursor = -1;
+
+    /** The place last given to a request without a key; -1 for none. */
+    private int cursor = -1;
 
     HashRing(int balanceFactorPercent) {
         this.balanceFactorPercent = balanceFactorPercent;
     }
 
     void rebuild(List<? extends C> candidates) {
-        long[] former = places;servers = new ArrayList<>(Usable.<C>of(candidates));
+        long[] former = places;
+        servers = new ArrayList<>(Usable.<C>of(candidates));
         weightUpTo = new long[servers.size() + 1];
         for (int i = 0; i < servers.size(); i++) {
             weightUpTo[i + 1] = weightUpTo[i] + servers.get(i).effectiveWeight();
@@ -47,18 +48,20 @@ private int cursor = -1;
             }
         }
         Arrays.sort(places);
-cursor = cursor < 0 ? -1 : survivor(former, cursor);
-}
+        cursor = cursor < 0 ? -1 : survivor(former, cursor);
+    }
 
-/** Where a place of the former ring is now, or the next one that is left; -1 for none. */
-private int survivor(long[] former, int from) {
-for (int step = 0; step < former.length && places.length > 0; step++) {
-int position = position(former[(from + step) % former.length]);
-int at = nearest(position);
-if (position(places[at]) == position) { return at; }
-}
-return -1;
-}
+    /** Where a place of the former ring is now, or the next one that is left; -1 for none. */
+    private int survivor(long[] former, int from) {
+        for (int step = 0; step < former.length && places.length > 0; step++) {
+            int position = position(former[(from + step) % former.length]);
+            int at = nearest(position);
+            if (position(places[at]) == position) {
+                return at;
+            }
+        }
+        return -1;
+    }
 
     /** Packs position and server so that the natural order of longs is the order on the ring. */
     private static long place(int position, int server) {

@@ -7,7 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server with the least load for its weight; among equals the one whose load or weight changed least recently.
+ * The server with the least load for its weight; among equals the one whose load or weight changed
+ * least recently.
  *
  * <p>With C connections in progress and weight W: {@code leastconn} takes an idle server, else the
  * least (C+1)/W, so that the connection to come counts too, as HAProxy does; {@code sed} (shortest
@@ -35,9 +36,11 @@ final class LeastLoadBalancer<C extends Candidate> implements Balancer<C> {
             this.lastChange = lastChange;
         }
 
-/** Manual 5.2 "maxqueue": a server's own queue is filled before the backend's. */
-@Override
-boolean isFull() { return candidate.queueFull(); }
+        /** Manual 5.2 "maxqueue": a server's own queue is filled before the backend's. */
+        @Override
+        boolean isFull() {
+            return candidate.queueFull();
+        }
     }
 
     LeastLoadBalancer(Rule rule) {
@@ -48,7 +51,9 @@ boolean isFull() { return candidate.queueFull(); }
     public void update(List<? extends C> candidates) {
         Map<Integer, Long> former = new HashMap<>();
         for (Recent<C> server : servers) {
-            if (server.weight == server.candidate.effectiveWeight()) {former.put(server.candidate.id(), server.lastChange);}
+            if (server.weight == server.candidate.effectiveWeight()) {
+                former.put(server.candidate.id(), server.lastChange);
+            }
         }
         var next = new ArrayList<Recent<C>>();
         for (C candidate : Usable.<C>of(candidates)) {
@@ -68,14 +73,20 @@ boolean isFull() { return candidate.queueFull(); }
     }
 
     @Override
-public boolean followsLoad() { return true; }
+    public boolean followsLoad() {
+        return true;
+    }
 
-@Override
-public void released(C server) {
-for (Recent<C> each : servers) { if (each.candidate == server) { each.lastChange = ++changes; } }
-}
+    @Override
+    public void released(C server) {
+        for (Recent<C> each : servers) {
+            if (each.candidate == server) {
+                each.lastChange = ++changes;
+            }
+        }
+    }
 
-private boolean better(Recent<C> one, Recent<C> best) {
+    private boolean better(Recent<C> one, Recent<C> best) {
         long connections = one.candidate.activeConnections();
         long bestConnections = best.candidate.activeConnections();
         boolean idle = connections == 0;

@@ -17,13 +17,15 @@ final class ServerMap<C extends Candidate> {
     private List<C> places = List.of();
     private int cursor;
 
-/** Of all weights that there ever were, so that the cursor keeps its meaning. */
-private BigInteger divisor = BigInteger.ZERO;
+    /** Of all weights that there ever were, so that the cursor keeps its meaning. */
+    private BigInteger divisor = BigInteger.ZERO;
 
     void rebuild(List<? extends C> candidates) {
         List<C> servers = Usable.<C>of(candidates);
         int[] weights = servers.stream().mapToInt(Candidate::effectiveWeight).toArray();
-        for (int weight : weights) { divisor = divisor.gcd(BigInteger.valueOf(weight)); }
+        for (int weight : weights) {
+            divisor = divisor.gcd(BigInteger.valueOf(weight));
+        }
         int total = 0;
         for (int i = 0; i < weights.length; i++) {
             weights[i] /= divisor.intValue();
@@ -35,7 +37,6 @@ private BigInteger divisor = BigInteger.ZERO;
             next.add(servers.get(nextServer(scores, weights, total)));
         }
         places = next;
-        
     }
 
     private static int nextServer(int[] scores, int[] weights, int total) {
@@ -52,8 +53,6 @@ private BigInteger divisor = BigInteger.ZERO;
         scores[best] -= total;
         return best;
     }
-
-    
 
     /** The server at a hash, or the next other one if that one is avoided. */
     @Nullable C byHash(int hash, Selection selection) {
@@ -75,7 +74,8 @@ private BigInteger divisor = BigInteger.ZERO;
     @Nullable C inTurn(Selection selection) {
         int size = places.size();
         C avoided = null;
-        int avoidedAt = 0;cursor = cursor < size ? cursor : 0;
+        int avoidedAt = 0;
+        cursor = cursor < size ? cursor : 0;
         for (int step = 0; step < size; step++) {
             int at = (cursor + step) % size;
             C server = places.get(at);

@@ -57,6 +57,8 @@ final class Usable {
             this.weight = candidate.effectiveWeight();
         }
 
-boolean isFull() { return candidate.saturated(); }
+        boolean isFull() {
+            return candidate.saturated();
+        }
     }
 }

@@ -246,7 +246,8 @@ final class Exchange implements Dispatch.Owner {
         }
         state = ExchangeState.WAITING_FOR_BODY;
 
-        loop.armIn(deadline, timeMs);
+        patience.beginBodyWait(timeMs);
+        patience.awaitRequestBody();
     }
 
     private void continueWithBody() {
@@ -354,6 +355,8 @@ final class Exchange implements Dispatch.Owner {
             case WAITING_FOR_BODY -> {
                 if (bodyWait.isEnough(client, upload, request(), bodyWait.atLeastBytes())) {
                     continueWithBody();
+                } else {
+                    patience.awaitRequestBody();
                 }
             }
             case AWAITING_RESPONSE, FORWARDING -> pumpUpload();
@@ -393,7 +396,7 @@ final class Exchange implements Dispatch.Owner {
     void clientEnded() {
         switch (state) {
             case WAITING_FOR_BODY, PAUSED -> endGone(ErrorKind.REQUEST_ABORTED);
-            case TARPIT -> endGone(ErrorKind.QUEUE_ABORTED);
+            case TARPIT -> timeIsOver();
             case DISPATCHING -> {
                 if (upload.isCut(client) || stream.backendConfig().http().abortOnClose()) {
                     endGone(dispatch.abortedHere());
@@ -659,17 +662,7 @@ final class Exchange implements Dispatch.Owner {
                     }
                     state = ExchangeState.DISPATCHING;
                 };
-        return switch (way) {
-            case NONE -> false;
-            case DIAL_AGAIN -> {
-                leave.run();
-                stream.forgetResponse();
-                dispatch.dialAgain();
-                yield true;
-            }
-            case REPLAY -> dispatch.replay(leave);
-            case RETRY -> dispatch.retryRequest(leave);
-        };
+        return way.begin(dispatch, stream, leave);
     }
 
     /**
@@ -758,9 +751,8 @@ final class Exchange implements Dispatch.Owner {
         }
     }
 
-    /** A rule gives the server so long for the body. */
-    void awaitServer(long timeMs) {
-        loop.armIn(deadline, timeMs);
+    ExchangePatience patience() {
+        return patience;
     }
 
     private void timeIsOver() {
@@ -778,7 +770,7 @@ final class Exchange implements Dispatch.Owner {
                     client.flush();
                 }
             }
-            case FORWARDING -> abandon(ErrorKind.SERVER_TIMEOUT);
+            case FORWARDING -> abandon(patience.transferTimeout(client));
             case IDLE, RULES, PAUSED, DISPATCHING -> {}
         }
     }

@@ -2,6 +2,7 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.session.Activity;
 import io.aplomb.proxy.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ final class ExchangePatience {
 
     /** Of the tunnel, once there is one. */
     private @Nullable Activity activity;
+
+    private long bodyWaitEndsMs;
 
     /**
      * @param deadline of the server
@@ -56,6 +59,37 @@ final class ExchangePatience {
         } else {
             loop.armIn(deadline, timeouts.serverMs());
         }
+    }
+
+    /** A rule or an option waits so long for a body; with 0, as long as it keeps coming. */
+    void beginBodyWait(long timeMs) {
+        bodyWaitEndsMs = timeMs > 0 ? loop.nowMs() + timeMs : Long.MAX_VALUE;
+    }
+
+    void awaitRequestBody() {
+        awaitBody(timeouts.clientMs());
+    }
+
+    void awaitResponseBody() {
+        awaitBody(timeouts.serverMs());
+    }
+
+    private void awaitBody(long silenceMs) {
+        if (bodyWaitEndsMs == Long.MAX_VALUE
+                || (silenceMs > 0 && loop.nowMs() + silenceMs < bodyWaitEndsMs)) {
+            loop.armIn(deadline, silenceMs);
+        } else {
+            loop.arm(deadline, bodyWaitEndsMs);
+        }
+    }
+
+    /**
+     * The server's time is over during a transfer. {@code timeout tunnel} is told of the client.
+     */
+    ErrorKind transferTimeout(ClientConnection client) {
+        return upload.isTunnel() && timeouts.tunnelMs(0) > 0 && !client.inputEnded()
+                ? ErrorKind.CLIENT_TIMEOUT
+                : ErrorKind.SERVER_TIMEOUT;
     }
 
     private void armTunnel(ClientConnection client) {

@@ -24,10 +24,9 @@ final class ExchangeTimeouts {
         return ofFrontend().clientMs();
     }
 
-    /** For a request with its body ({@code option http-buffer-request}). */
+    /** For a request with its body ({@code option http-buffer-request}); 0 for no limit. */
     long wholeRequestMs() {
-        long requestMs = ofBackend().httpRequestMs();
-        return Math.max(1, requestMs > 0 ? requestMs : clientMs());
+        return ofBackend().httpRequestMs();
     }
 
     long serverMs() {

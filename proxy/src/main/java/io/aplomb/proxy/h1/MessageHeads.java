@@ -187,12 +187,9 @@ final class MessageHeads {
             return false;
         }
         FieldName name = status == 401 ? FieldName.WWW_AUTHENTICATE : FieldName.PROXY_AUTHENTICATE;
-        for (int at = response.indexOf(name); at >= 0; at = response.indexOf(name, at + 1)) {
-            String scheme = response.value(at).strip().toLowerCase(Locale.ROOT);
-            if (scheme.startsWith("nego") || scheme.startsWith("ntlm")) {
-                return true;
-            }
-        }
-        return false;
+        return ListValue.of(response, name).stream()
+                .map(challenge -> challenge.toLowerCase(Locale.ROOT))
+                .anyMatch(
+                        challenge -> challenge.startsWith("nego") || challenge.startsWith("ntlm"));
     }
 }

@@ -314,8 +314,9 @@ final class ResponseDownload {
         if (verdict instanceof Verdict.WaitForBody wait) {
             if (!wait.equals(waiting)) {
                 waiting = wait;
-                exchange.awaitServer(wait.timeMs());
+                exchange.patience().beginBodyWait(wait.timeMs());
             }
+            exchange.patience().awaitResponseBody();
             return;
         }
         waiting = null;
@@ -632,9 +633,7 @@ final class ResponseDownload {
 
     private void endedBeforeHead() {
         over = true;
-        RetryCondition condition =
-                anyByte ? RetryCondition.JUNK_RESPONSE : RetryCondition.EMPTY_RESPONSE;
-        if (exchange.retry(condition, anyByte)) {
+        if (exchange.retry(RetryCondition.EMPTY_RESPONSE, anyByte)) {
             return;
         }
         if (!anyByte && FailedHandshake.endedLater(stream)) {

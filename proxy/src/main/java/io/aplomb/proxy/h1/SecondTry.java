@@ -1,8 +1,10 @@
 package io.aplomb.proxy.h1;
 
+import io.aplomb.http.Dialect;
 import io.aplomb.model.proxy.BackendPart;
 import io.aplomb.model.proxy.RetryCondition;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.upstream.Dispatch;
 
 /** What may be done for a request that was sent and got no response, or an unwanted one. */
 enum SecondTry {
@@ -31,12 +33,36 @@ enum SecondTry {
                         && stream.requestHead() != null
                         && (stream.requestHead().methodToken().isIdempotent()
                                 || lease.isUnprocessed());
-        if (harmless && lease.mayBeStale()) {
+        boolean asked = part.retryOn().contains(condition);
+        // HAProxy counts a dead idle connection among the retries; nginx does not.
+        boolean counted =
+                asked && part.hold() == null && stream.requestBuffer().dialect() == Dialect.HAPROXY;
+        if (harmless && lease.mayBeStale() && !counted) {
             return DIAL_AGAIN;
         }
-        if (harmless && part.hold() != null) {
+        // The retries of a request that was held are spent already.
+        if (part.hold() != null
+                && (harmless || (asked && condition == RetryCondition.EMPTY_RESPONSE))) {
             return REPLAY;
         }
-        return part.retryOn().contains(condition) ? RETRY : NONE;
+        return asked ? RETRY : NONE;
+    }
+
+    /**
+     * @param leave lets go of the connection
+     * @return false, with nothing changed, where no try is left
+     */
+    boolean begin(Dispatch dispatch, Stream stream, Runnable leave) {
+        return switch (this) {
+            case NONE -> false;
+            case DIAL_AGAIN -> {
+                leave.run();
+                stream.forgetResponse();
+                dispatch.dialAgain();
+                yield true;
+            }
+            case REPLAY -> dispatch.replay(leave);
+            case RETRY -> dispatch.retryRequest(leave);
+        };
     }
 }

@@ -72,6 +72,11 @@ final class ServerConnection extends ServerHandler {
     /** Requests sent on it so far. */
     private int requests;
 
+    /**
+     * What the server had acknowledged before the present request; 0 where that can prove nothing.
+     */
+    private long acknowledgedBefore;
+
     /** Only the client connection that opened it may use it. */
     private boolean isPrivate;
 
@@ -121,6 +126,18 @@ final class ServerConnection extends ServerHandler {
 
     boolean inputEnded() {
         return inputEnded;
+    }
+
+    /**
+     * Whether the server has ended it, and cannot have acted on the request. A FIN acknowledges all
+     * that had arrived, and who has closed takes up no further request (RFC 9112 section 9.6). A
+     * reset proves nothing: it may overtake a delayed acknowledgement.
+     */
+    boolean isUnprocessed() {
+        return StreamChannel.isUnprocessed(channel())
+                || (inputEnded
+                        && acknowledgedBefore > 0
+                        && acknowledgedBefore == KernelFigures.acknowledgedBytes(channel()));
     }
 
     /** Whether it is one stream of an HTTP/2 connection, for one request. */
@@ -339,6 +356,7 @@ final class ServerConnection extends ServerHandler {
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
         // Nothing more comes and nothing can be sent.
         Faults.report(cause);
+        acknowledgedBefore = 0;
         if (!connected) {
             failed(cause);
             return;
@@ -387,6 +405,9 @@ final class ServerConnection extends ServerHandler {
 
     /** Sends the head of a request, or what stands for it where an application is asked. */
     void begin(HttpHead head, Stream stream) {
+        boolean watched =
+                server.backendRuntime().part().hold() != null && !head.methodToken().isIdempotent();
+        acknowledgedBefore = watched ? KernelFigures.acknowledgedBytes(channel()) : 0;
         FastCgiApp application = ServerLease.applicationOf(server);
         if (isStream()) {
             StreamChannel.relay(Check.present(exchange, "exchange").client().channel(), channel());

@@ -4,7 +4,6 @@ import io.aplomb.model.proxy.BackendPart.HttpReuse;
 import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.proxy.fcgi.FastCgiHandler;
 import io.aplomb.proxy.h2.ServerStreams;
-import io.aplomb.proxy.h2.StreamChannel;
 import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.runtime.Counter;
@@ -57,9 +56,9 @@ final class ServerLease {
         return reused;
     }
 
-    /** Whether the server has said that it did nothing with the request. */
+    /** Whether the server is known to have done nothing with the request. */
     boolean isUnprocessed() {
-        return connection != null && StreamChannel.isUnprocessed(connection.channel());
+        return connection != null && connection.isUnprocessed();
     }
 
     /**

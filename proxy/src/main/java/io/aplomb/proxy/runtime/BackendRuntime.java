@@ -1,12 +1,10 @@
 package io.aplomb.proxy.runtime;
 
-import io.aplomb.model.proxy.Balance;
-import java.util.function.Predicate;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.model.proxy.BackendPart;
+import io.aplomb.model.proxy.Balance;
 import io.aplomb.model.proxy.Proxy;
-import io.aplomb.proxy.balance.Balancer;
 import io.aplomb.proxy.health.FarmCounts;
 import io.aplomb.proxy.health.HealthEffect;
 import io.aplomb.proxy.health.LiveFailures;
@@ -17,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +50,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     private volatile int waiting;
     private volatile int waitingInServers;
-    
-    
+
     private volatile Safeguards safeguards;
     private volatile long lastSessionMs = -1;
     private long sequence;
@@ -280,27 +278,36 @@ public final class BackendRuntime implements ProxyFacts {
      * {@link Assignment.Outcome#QUEUED} the waiter is called later, unless cancelled.
      */
     public void assign(Wish wish, Waiter waiter, Assignment result) {
-lock.lock();
-try { wakeServers(); choose(wish, waiter, result); } finally { lock.unlock(); }
-if (result.outcome() == Assignment.Outcome.QUEUED) {
-// Slots are given back without the lock: who did so meanwhile saw nobody waiting.
-grantFreeSlots();
-}
-}
+        lock.lock();
+        try {
+            wakeServers();
+            choose(wish, waiter, result);
+        } finally {
+            lock.unlock();
+        }
+        if (result.outcome() == Assignment.Outcome.QUEUED) {
+            // Slots are given back without the lock: who did so meanwhile saw nobody waiting.
+            grantFreeSlots();
+        }
+    }
 
-private void choose(Wish wish, Waiter waiter, Assignment result) {
-ServerRuntime preferred = wish.preferred();
-if (preferred != null && (preferred.usable() || wish.evenIfDown() || persists(preferred))) {
-take(preferred, wish, waiter, result);
-return;
-}
-// While others wait all servers are full, and asking would only cost them their turns.
-boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
-ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
-if (chosen != null) { take(chosen, wish, waiter, result);
-} else if (rotation.size() == 0 && !wish.waitsForServers()) { result.noServer();
-} else { result.queued(enqueue(queue, null, wish, waiter)); }
-}
+    private void choose(Wish wish, Waiter waiter, Assignment result) {
+        ServerRuntime preferred = wish.preferred();
+        if (preferred != null && (preferred.usable() || wish.evenIfDown() || persists(preferred))) {
+            take(preferred, wish, waiter, result);
+            return;
+        }
+        // While others wait all servers are full, and asking would only cost them their turns.
+        boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
+        ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
+        if (chosen != null) {
+            take(chosen, wish, waiter, result);
+        } else if (rotation.size() == 0 && !wish.waitsForServers()) {
+            result.noServer();
+        } else {
+            result.queued(enqueue(queue, null, wish, waiter));
+        }
+    }
 
     /** A drained server goes on serving those who belong to it. */
     private static boolean persists(ServerRuntime server) {
@@ -392,7 +399,8 @@ if (chosen != null) { take(chosen, wish, waiter, result);
                         where.granted(),
                         wish.priorityClass(),
                         nowMs() + wish.priorityOffsetMs(),
-                        sequence++, wish.isBound());
+                        sequence++,
+                        wish.isBound());
         where.add(ticket);
         publishQueues(server);
         return ticket;
@@ -431,7 +439,15 @@ if (chosen != null) { take(chosen, wish, waiter, result);
      * @return how many are left on the server, before that
      */
     public int release(ServerRuntime server) {
-        int left = server.sessions().decrement();if (rotation.followsLoad()) { lock.lock(); try { rotation.released(server); } finally { lock.unlock(); } }
+        int left = server.sessions().decrement();
+        if (rotation.followsLoad()) {
+            lock.lock();
+            try {
+                rotation.released(server);
+            } finally {
+                lock.unlock();
+            }
+        }
         ServerRuntime heir = server.newest();
         if (heir.backendRuntime().waiting > 0 || heir.queued() > 0) {
             heir.backendRuntime().grantFreeSlots(heir);
@@ -440,13 +456,16 @@ if (chosen != null) { take(chosen, wish, waiter, result);
     }
 
     private void grantFreeSlots() {
-for (ServerRuntime server : servers) {
-int limit = server.dynamicMaxConn();
-if ((waiting > 0 || server.queued() > 0) && (limit == 0 || server.sessions().current() < limit)) { grantFreeSlots(server); }
-}
-}
+        for (ServerRuntime server : servers) {
+            int limit = server.dynamicMaxConn();
+            if ((waiting > 0 || server.queued() > 0)
+                    && (limit == 0 || server.sessions().current() < limit)) {
+                grantFreeSlots(server);
+            }
+        }
+    }
 
-/** Hands out what slots the server has to those who wait. */
+    /** Hands out what slots the server has to those who wait. */
     private void grantFreeSlots(ServerRuntime server) {
         List<Leaving> granted = new ArrayList<>();
         lock.lock();
@@ -461,7 +480,7 @@ if ((waiting > 0 || server.queued() > 0) && (limit == 0 || server.sessions().cur
     }
 
     private void collectGrants(ServerRuntime server, List<Leaving> granted) {
-        
+
         while (true) {
             // Only a server that takes new clients may empty the backend's queue.
             WaitQueue source =
@@ -481,8 +500,6 @@ if ((waiting > 0 || server.queued() > 0) && (limit == 0 || server.sessions().cur
             publishQueues(server);
         }
     }
-
-    
 
     private void publishQueues(@Nullable ServerRuntime server) {
         if (server != null) {
@@ -520,7 +537,7 @@ if ((waiting > 0 || server.queued() > 0) && (limit == 0 || server.sessions().cur
         }
         sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
         // Not to this one alone: a backup may have taken its place.
-grantFreeSlots();
+        grantFreeSlots();
         return outcome;
     }
 
@@ -536,7 +553,8 @@ grantFreeSlots();
                     publish(server);
                     changed = true;
                 }
-                case HealthEffect.RequeuePending _ -> drainQueue(server, ticket -> !ticket.bound(), sentBack);
+                case HealthEffect.RequeuePending _ ->
+                        drainQueue(server, ticket -> !ticket.bound(), sentBack);
                 case HealthEffect.LimitConnections(int maxConn) -> server.maxConn(maxConn);
                 case HealthEffect.ShutdownSessions _ -> shutdown = true;
                 case HealthEffect.ShutdownBackupSessions _ ->
@@ -549,7 +567,8 @@ grantFreeSlots();
         List<HealthOutcome.Line> lines = new ArrayList<>();
         FarmCounts counts =
                 new FarmCounts(
-                        Rotation.usable(servers, false).size(), Rotation.usable(servers, true).size(),
+                        Rotation.usable(servers, false).size(),
+                        Rotation.usable(servers, true).size(),
                         server.sessions().current(),
                         sentBack.size(),
                         server.queue().size());
@@ -592,9 +611,14 @@ grantFreeSlots();
         return outages;
     }
 
-    private void drainQueue(@Nullable ServerRuntime server,Predicate<Ticket> leaves, List<Leaving> sentBack) {
+    private void drainQueue(
+            @Nullable ServerRuntime server, Predicate<Ticket> leaves, List<Leaving> sentBack) {
         WaitQueue where = server == null ? queue : server.queue();
-        for (Ticket ticket : where.tickets()) { if (leaves.test(ticket) && where.remove(ticket)) { sentBack.add(new Leaving(ticket, where.position(ticket))); } }
+        for (Ticket ticket : where.tickets()) {
+            if (leaves.test(ticket) && where.remove(ticket)) {
+                sentBack.add(new Leaving(ticket, where.position(ticket)));
+            }
+        }
         publishQueues(server);
     }
 
@@ -614,9 +638,10 @@ grantFreeSlots();
             // A server that often fails is better than none.
             servers.forEach(server -> server.eject(false));
         }
-        rotation.update(servers); }
+        rotation.update(servers);
+    }
 
-private long nowMs() {
+    private long nowMs() {
         return clock.monotonicNs() / 1_000_000;
     }
 

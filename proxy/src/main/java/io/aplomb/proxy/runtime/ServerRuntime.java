@@ -416,9 +416,12 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     @Override
-public boolean queueFull() { int limit = dynamicMaxConn(); return limit > 0 && activeConnections() - limit >= config.maxQueue(); }
+    public boolean queueFull() {
+        int limit = dynamicMaxConn();
+        return limit > 0 && activeConnections() - limit >= config.maxQueue();
+    }
 
-@Override
+    @Override
     public boolean saturated() {
         int limit = dynamicMaxConn();
         return limit > 0 && (waiting > 0 || sessions.current() >= limit);

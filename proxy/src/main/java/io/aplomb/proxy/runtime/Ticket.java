@@ -16,7 +16,8 @@ public record Ticket(
         long grantedBefore,
         int priorityClass,
         long dueMs,
-        long sequence, boolean bound) {
+        long sequence,
+        boolean bound) {
 
     /** Tickets are told apart by identity of arrival. */
     @Override

@@ -1,7 +1,7 @@
 package io.aplomb.proxy.runtime;
 
-import java.util.List;
 import java.util.Comparator;
+import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,9 +40,11 @@ final class WaitQueue {
     }
 
     /** All, in their order. */
-List<Ticket> tickets() { return List.copyOf(waiting); }
+    List<Ticket> tickets() {
+        return List.copyOf(waiting);
+    }
 
-/** How many have left for a server. */
+    /** How many have left for a server. */
     long granted() {
         return granted;
     }

@@ -14,7 +14,8 @@ public final class Wish {
 
     private final Selection selection;
     private @Nullable ServerRuntime preferred;
-    private boolean evenIfDown;private boolean bound;
+    private boolean evenIfDown;
+    private boolean bound;
     private boolean waitsForServers;
     private int priorityClass;
     private int priorityOffsetMs;
@@ -27,7 +28,8 @@ public final class Wish {
     public Wish reset(long nowMs) {
         selection.reset(nowMs);
         preferred = null;
-        evenIfDown = false;bound = false;
+        evenIfDown = false;
+        bound = false;
         waitsForServers = false;
         priorityClass = 0;
         priorityOffsetMs = 0;
@@ -53,9 +55,12 @@ public final class Wish {
     }
 
     /** Stays in the queue of a server that goes down. */
-public Wish bound(boolean stays) { bound = stays; return this; }
+    public Wish bound(boolean stays) {
+        bound = stays;
+        return this;
+    }
 
-public Selection selection() {
+    public Selection selection() {
         return selection;
     }
 
@@ -67,9 +72,11 @@ public Selection selection() {
         return evenIfDown;
     }
 
-    boolean isBound() { return bound; }
+    boolean isBound() {
+        return bound;
+    }
 
-boolean waitsForServers() {
+    boolean waitsForServers() {
         return waitsForServers;
     }
 

@@ -212,7 +212,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             case ARRIVING -> end();
             case INSPECTING -> inspect();
             case DISPATCHING -> {
-                if (stream.backendConfig().http().abortOnClose()) {
+                boolean inVain =
+                        client.bufferedBytes() == 0 && dispatch.state() == Dispatch.State.QUEUED;
+                if (inVain || stream.backendConfig().http().abortOnClose()) {
                     clientBroken();
                 }
             }

@@ -206,7 +206,11 @@ public final class Dispatch {
         state = State.CHOOSING;
         BackendRuntime target = newestBackend();
         wish.reset(loop.nowMs());
-        wish.priority(stream.priorityClass(), stream.priorityOffsetMs());wish.bound(stream.persistence().isForced() || (target.part().redispatchInterval() == 0 && target.part().hold() == null));
+        wish.priority(stream.priorityClass(), stream.priorityOffsetMs());
+        wish.bound(
+                stream.persistence().isForced()
+                        || (target.part().redispatchInterval() == 0
+                                && target.part().hold() == null));
         if (persistent) {
             PersistenceState persistence = stream.persistence();
             wish.prefer(namesake(persistence.preferred()), persistence.evenIfDown());
@@ -278,7 +282,10 @@ public final class Dispatch {
     private void onSentBack(Place returned, int position) {
         if (returned == place && state == State.QUEUED) {
             boolean reloaded = backend().successor() != null;
-            long leftMs = leftMs();if (!reloaded) { previousServer = stream.serverRuntime(); }
+            long leftMs = leftMs();
+            if (!reloaded) {
+                previousServer = stream.serverRuntime();
+            }
             leaveQueue(position);
             persistent = persistent && reloaded;
             choose();

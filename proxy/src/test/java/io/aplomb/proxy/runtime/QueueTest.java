@@ -1,6 +1,7 @@
 package io.aplomb.proxy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.base.Check;
 import io.aplomb.proxy.RunningProxy;
 import io.aplomb.proxy.balance.Selection;
@@ -8,86 +9,102 @@ import io.aplomb.proxy.health.AdminMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Who waits where, and who gets a slot. */
 class QueueTest {
 
-private final List<String> events = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
-private static RunningProxy proxy(String... lines) {
-return RunningProxy.start("listen l\nbind 127.0.0.1:1\ndefault-server maxconn 1\n" + String.join("\n", lines) + "\n");
-}
+    private static RunningProxy proxy(String... lines) {
+        return RunningProxy.start(
+                "listen l\nbind 127.0.0.1:1\ndefault-server maxconn 1\n"
+                        + String.join("\n", lines)
+                        + "\n");
+    }
 
-private static Wish wish() { return new Wish(new Selection(new SplittableRandom(1))).reset(0); }
+    private static Wish wish() {
+        return new Wish(new Selection(new SplittableRandom(1))).reset(0);
+    }
 
-private void ask(BackendRuntime backend, String who, Wish wish) {
-Assignment result = new Assignment();
-Waiter waiter = new Waiter() {
-@Override
-public void granted(ServerRuntime server, int position) { events.add(who + server.name()); }
+    private void ask(BackendRuntime backend, String who, Wish wish) {
+        Assignment result = new Assignment();
+        Waiter waiter =
+                new Waiter() {
+                    @Override
+                    public void granted(ServerRuntime server, int position) {
+                        events.add(who + server.name());
+                    }
 
-@Override
-public void sentBack(int position) { events.add(who + " back"); }
-};
-backend.assign(wish, waiter, result);
-if (result.outcome() == Assignment.Outcome.ASSIGNED) { waiter.granted(Check.present(result.server(), "server"), 0); }
+                    @Override
+                    public void sentBack(int position) {
+                        events.add(who + " back");
+                    }
+                };
+        backend.assign(wish, waiter, result);
+        if (result.outcome() == Assignment.Outcome.ASSIGNED) {
+            waiter.granted(Check.present(result.server(), "server"), 0);
+        }
+    }
 
-}
+    private static void disable(ServerRuntime server) {
+        var _ =
+                server.backendRuntime()
+                        .change(
+                                server,
+                                health -> health.administer(AdminMode.FORCED_MAINT, true, 0));
+    }
 
-private static void disable(ServerRuntime server) {
-var _ = server.backendRuntime().change(server, health -> health.administer(AdminMode.FORCED_MAINT, true, 0));
-}
+    @Test
+    void serverGoingDown_keepsAndServesThoseBoundToIt() {
+        try (var proxy = proxy("server a 127.0.0.1:9")) {
+            BackendRuntime backend = proxy.backend("l");
+            ServerRuntime a = backend.servers().getFirst();
+            ask(backend, "1", wish());
+            ask(backend, "2", wish().prefer(a, false).bound(true));
+            ask(backend, "3", wish().prefer(a, false));
+            ask(backend, "4", wish());
+            disable(a);
+            backend.release(a);
+            backend.release(a);
+            assertThat(events).containsExactly("1a", "3 back", "2a");
+        }
+    }
 
-@Test
-void serverGoingDown_keepsAndServesThoseBoundToIt() {
-try (var proxy = proxy("server a 127.0.0.1:9")) {
-BackendRuntime backend = proxy.backend("l");
-ServerRuntime a = backend.servers().getFirst();
-ask(backend, "1", wish());
-ask(backend, "2", wish().prefer(a, false).bound(true));
-ask(backend, "3", wish().prefer(a, false));
-ask(backend, "4", wish());
-disable(a);
-backend.release(a);
-backend.release(a);
-assertThat(events).containsExactly("1a", "3 back", "2a");
-}
-}
+    @Test
+    void lastActiveServerGoingDown_firstBackupAloneTakesTheQueue() {
+        try (var proxy =
+                proxy(
+                        "server a 127.0.0.1:9",
+                        "server b 127.0.0.1:9 backup",
+                        "server c 127.0.0.1:9 backup")) {
+            BackendRuntime backend = proxy.backend("l");
+            List.of("1", "2", "3").forEach(who -> ask(backend, who, wish()));
+            disable(backend.servers().getFirst());
+            assertThat(events).containsExactly("1a", "2b");
+        }
+    }
 
-@Test
-void lastActiveServerGoingDown_firstBackupAloneTakesTheQueue() {
-try (var proxy = proxy("server a 127.0.0.1:9", "server b 127.0.0.1:9 backup", "server c 127.0.0.1:9 backup")) {
-BackendRuntime backend = proxy.backend("l");
-List.of("1", "2", "3").forEach(who -> ask(backend, who, wish()));
-disable(backend.servers().getFirst());
-assertThat(events).containsExactly("1a", "2b");
-}
-}
+    /** As when another loop gives a slot back just before the second request enters the queue. */
+    @Test
+    void slotFreedUnnoticed_goesToWhoWaitsLongest() {
+        try (var proxy = proxy("server a 127.0.0.1:9")) {
+            BackendRuntime backend = proxy.backend("l");
+            ask(backend, "1", wish());
+            ask(backend, "2", wish());
+            backend.servers().getFirst().sessions().decrement();
+            ask(backend, "3", wish());
+            assertThat(events).containsExactly("1a", "2a");
+        }
+    }
 
-/** As when another loop gives a slot back just before the second request enters the queue. */
-@Test
-void slotFreedUnnoticed_goesToWhoWaitsLongest() {
-try (var proxy = proxy("server a 127.0.0.1:9")) {
-BackendRuntime backend = proxy.backend("l");
-ask(backend, "1", wish());
-ask(backend, "2", wish());
-backend.servers().getFirst().sessions().decrement();
-ask(backend, "3", wish());
-assertThat(events).containsExactly("1a", "2a");
-}
-}
-
-@Test
-void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
-try (var proxy = proxy("balance leastconn", "server a 127.0.0.1:9 maxqueue 2")) {
-BackendRuntime backend = proxy.backend("l");
-List.of("1", "2", "3", "4").forEach(who -> ask(backend, who, wish()));
-assertThat(backend.servers().getFirst().queued()).isEqualTo(2);
-assertThat(backend.queued()).isEqualTo(1);
-}
-}
+    @Test
+    void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
+        try (var proxy = proxy("balance leastconn", "server a 127.0.0.1:9 maxqueue 2")) {
+            BackendRuntime backend = proxy.backend("l");
+            List.of("1", "2", "3", "4").forEach(who -> ask(backend, who, wish()));
+            assertThat(backend.servers().getFirst().queued()).isEqualTo(2);
+            assertThat(backend.queued()).isEqualTo(1);
+        }
+    }
 }
