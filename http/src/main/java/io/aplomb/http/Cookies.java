@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * speak of the cookie found, until the head is edited otherwise.
  */
 public final class Cookies {
+    /** RFC 2965: unlike Set-Cookie, a list. */
+    private static final FieldName SET_COOKIE2 = FieldName.of("Set-Cookie2");
+
     private int fieldIndex = -1;
     private int pairOffset;
     private int pairEnd;
@@ -45,17 +48,35 @@ public final class Cookies {
 
     /** The same from a field on. */
     public boolean findInResponse(HttpHead response, byte[] name, int firstField) {
-        for (int i = response.indexOf(FieldName.SET_COOKIE, firstField);
-                i >= 0;
-                i = response.indexOf(FieldName.SET_COOKIE, i + 1)) {
+        for (int i = nextSetting(response, firstField); i >= 0; i = nextSetting(response, i + 1)) {
             scanAt = response.valueOffset(i);
             int end = scanAt + response.valueLength(i);
-            if (nextPair(response.array(), end) && matches(response.array(), name)) {
-                fieldIndex = i;
-                return true;
+            while (nextPair(response.array(), end)) {
+                if (matches(response.array(), name)) {
+                    fieldIndex = i;
+                    return true;
+                }
+                scanAt = endOfAttributes(response, i);
             }
         }
         return false;
+    }
+
+    /** The next field from that one on which sets cookies, -1 for none. */
+    public static int nextSetting(HttpHead response, int firstField) {
+        int plain = response.indexOf(FieldName.SET_COOKIE, firstField);
+        int list = response.indexOf(SET_COOKIE2, firstField);
+        return plain < 0 || list < 0 ? Math.max(plain, list) : Math.min(plain, list);
+    }
+
+    /** Where the cookie of the present pair ends in a response. */
+    private int endOfAttributes(HttpHead response, int field) {
+        int end = response.valueOffset(field) + response.valueLength(field);
+        int at = response.indexOf(SET_COOKIE2, field) == field ? pairEnd : end;
+        while (at < end && response.array()[at] == ';') {
+            at = valueEnd(response.array(), at + 1, end);
+        }
+        return at;
     }
 
     private boolean findFrom(HttpHead request, byte[] name, int firstField, int skipBytes) {
@@ -111,7 +132,7 @@ public final class Cookies {
     public boolean replaceValue(HttpHead head, String value) {
         int start = head.valueOffset(fieldIndex);
         int end = start + head.valueLength(fieldIndex);
-        String before = text(head, start, valueOffset);
+        String before = text(head, start, nameEnd) + "=";
         String after = text(head, valueOffset + valueLength, end);
         if (!isCookieText(value) || !head.setValueAt(fieldIndex, before + value + after)) {
             return false;
@@ -121,27 +142,35 @@ public final class Cookies {
         return true;
     }
 
-    /** Removes the cookie found from a request, and its field with the last cookie. */
+    /** Removes the cookie found from a request, with its attributes such as {@code $Path}. */
     public boolean removeFromRequest(HttpHead request) {
-        int start = request.valueOffset(fieldIndex);
-        int end = start + request.valueLength(fieldIndex);
-        String before = text(request, start, pairOffset).stripTrailing();
-        String after = text(request, Math.min(end, pairEnd + 1), end).stripLeading();
-        if (after.isEmpty()) {
-            before = withoutSeparator(before);
-        } else if (!before.isEmpty()) {
-            before += " ";
+        int end = request.valueOffset(fieldIndex) + request.valueLength(fieldIndex);
+        int from = pairOffset;
+        int to = pairEnd;
+        while (nextPair(request.array(), end) && request.array()[pairOffset] == '$') {
+            to = pairEnd;
         }
-        if (before.isEmpty() && after.isEmpty()) {
-            request.removeAt(fieldIndex);
-            return true;
-        }
-        return request.setValueAt(fieldIndex, before + after);
+        return remove(request, from, to);
     }
 
-    /** Removes the field that sets the cookie found from a response. */
-    public void removeFromResponse(HttpHead response) {
-        response.removeAt(fieldIndex);
+    /** Removes the cookie found from a response, with its attributes. */
+    public boolean removeFromResponse(HttpHead response) {
+        return remove(response, pairOffset, endOfAttributes(response, fieldIndex));
+    }
+
+    /** A field goes with its last cookie, though {@code $Version} be left. */
+    private boolean remove(HttpHead head, int from, int to) {
+        int start = head.valueOffset(fieldIndex);
+        int end = start + head.valueLength(fieldIndex);
+        String before = withoutSeparator(text(head, start, from).stripTrailing());
+        String after = text(head, Math.min(end, to + 1), end).stripLeading();
+        if (after.isEmpty()
+                && (before.isEmpty() || (before.startsWith("$") && isCookieText(before)))) {
+            head.removeAt(fieldIndex);
+            return true;
+        }
+        String between = before.isEmpty() || after.isEmpty() ? "" : (char) head.array()[to] + " ";
+        return head.setValueAt(fieldIndex, before + between + after);
     }
 
     private static String withoutSeparator(String text) {

@@ -117,6 +117,45 @@ class TrafficCountersTest {
     }
 
     @Test
+    void request_countsInItsBackendWhenItEnds_andACutBodyIsAnError() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = proxy("", "server s 127.0.0.1:" + origin.port());
+                Wire client = proxy.connect("f")) {
+            Counters backend = proxy.backend("b").counters();
+            client.send(GET);
+            try (Wire server = origin.accept()) {
+                server.readHead();
+                assertThat(backend.sum(Counter.REQUESTS)).isZero();
+                server.send("HTTP/1.1 103 Early Hints\r\n\r\n" + OK.replace("ok", "o"));
+            }
+
+            assertThat(proxy.nextLog()).startsWith("200");
+            assertThat(backend.sum(Counter.REQUESTS)).isEqualTo(1);
+            assertThat(backend.sum(Counter.RESPONSE_ERRORS)).isEqualTo(1);
+            assertThat(server(proxy).counters().sum(Counter.RESPONSES_1XX)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void ownAnswers_areInterceptedInTheFrontendOnly_andNoAnswerIsOther() {
+        try (RunningProxy proxy =
+                        proxy(
+                                "http-request auth if { http_first_req }",
+                                "http-request return if METH_GET\n    http-request reject");
+                Wire client = proxy.connect("f")) {
+            Counters frontend = proxy.frontend("f").counters();
+            exchange(client, proxy, "401");
+            assertThat(frontend.sum(Counter.INTERCEPTED)).isEqualTo(1);
+            exchange(client, proxy, "200");
+            client.send(GET.replace("GET", "PUT"));
+
+            assertThat(proxy.nextLog()).startsWith("-1");
+            assertThat(frontend.sum(Counter.INTERCEPTED)).isEqualTo(1);
+            assertThat(frontend.sum(Counter.RESPONSES_OTHER)).isEqualTo(1);
+        }
+    }
+
+    @Test
     void socketStats_countEachListener() {
         try (ScriptedServer origin = ScriptedServer.answering(OK);
                 RunningProxy proxy =

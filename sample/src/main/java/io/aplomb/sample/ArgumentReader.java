@@ -16,8 +16,8 @@ final class ArgumentReader {
             case TEXT, FRONTEND, BACKEND, TABLE, SERVER, USER_LIST, MAP, REGEX -> text;
             case IPV4 -> addressOf(text, false);
             case IPV6 -> addressOf(text, true);
-            case MASK4 -> maskBits(text, 32);
-            case MASK6 -> maskBits(text, 128);
+            case MASK4 -> mask(text, IpAddress.v4(-1));
+            case MASK6 -> mask(text, IpAddress.v6(-1, -1));
             case TIME -> withUnit(text, TIME_UNITS, TIME_FACTORS);
             case SIZE -> withUnit(text, SIZE_UNITS, SIZE_FACTORS);
             case VARIABLE -> VariableName.parse(text);
@@ -42,22 +42,13 @@ final class ArgumentReader {
         return address != null && address.v6() == v6 ? address : null;
     }
 
-    /** The length of a mask given as bits or as an address with leading ones. */
-    private static @Nullable Long maskBits(String text, int width) {
+    /** A mask given as its length in bits or as an address. */
+    private static @Nullable IpAddress mask(String text, IpAddress full) {
         Long bits = integer(text);
-        if (bits != null) {
-            return bits >= 0 && bits <= width ? bits : null;
+        if (bits == null) {
+            return addressOf(text, full.v6());
         }
-        IpAddress mask = IpAddress.parse(text);
-        if (mask == null || mask.widthBits() != width) {
-            return null;
-        }
-        int ones = 0;
-        for (byte octet : mask.toBytes()) {
-            ones += Integer.bitCount(octet & 0xFF);
-        }
-        IpAddress full = width == 32 ? IpAddress.v4(-1) : IpAddress.v6(-1, -1);
-        return full.masked(ones).equals(mask) ? (long) ones : null;
+        return bits >= 0 && bits <= full.widthBits() ? full.masked(bits.intValue()) : null;
     }
 
     private static @Nullable Long withUnit(String text, String[] units, long[] factors) {

@@ -1,5 +1,6 @@
 package io.aplomb.sample;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -7,10 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * PCRE as HAProxy's users write it, on java.util.regex. Rewritten on the way: POSIX classes {@code
  * [[:alpha:]]}, a {@code [} or a leading {@code ]} inside a class, {@code &&} inside a class, a
- * brace that is no repetition, {@code (?P<name>}. Not there: recursion {@code (?R)}, {@code \K},
- * callouts, conditionals; they are refused when the configuration is read.
+ * brace that is no repetition, {@code (?P<name>}, underscores in such names, {@code (?#comment)}.
+ * Not there: recursion {@code (?R)}, {@code \K}, callouts, conditionals; they are refused when the
+ * configuration is read.
  */
 public final class Regexes {
+
+    private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
+    private static final Pattern GROUP_NAME = Pattern.compile("\\(\\?P?<(\\w+)>");
 
     private Regexes() {}
 
@@ -27,6 +32,8 @@ public final class Regexes {
     /** The same expression in the dialect of java.util.regex. */
     static String translate(String regex) {
         StringBuilder out = new StringBuilder(regex.length() + 8);
+        Matcher comment = COMMENT.matcher(regex);
+        Matcher name = GROUP_NAME.matcher(regex);
         int at = 0;
         while (at < regex.length()) {
             char c = regex.charAt(at);
@@ -37,9 +44,11 @@ public final class Regexes {
             } else if (c == '{' && !startsRepetition(regex, at)) {
                 out.append("\\{");
                 at++;
-            } else if (regex.startsWith("(?P<", at)) {
-                out.append("(?<");
-                at += 4;
+            } else if (comment.region(at, regex.length()).lookingAt()) {
+                at = comment.end();
+            } else if (name.region(at, regex.length()).lookingAt()) {
+                out.append("(?<").append(name.group(1).replace("_", "U5f")).append('>');
+                at = name.end();
             } else {
                 out.append(c);
                 at++;

@@ -38,6 +38,11 @@ public final class SampleParser {
         return new SampleParser(SampleResources.NONE).read(text, position, out);
     }
 
+    /** Whether a word can go on with the expression before it. */
+    public static boolean beginsWithConverter(String word) {
+        return Converters.find(word.split("[(,]", 2)[0]) != null;
+    }
+
     /** The patterns and maps that the expressions read so far use. */
     public PatternSets patterns() {
         return patterns;

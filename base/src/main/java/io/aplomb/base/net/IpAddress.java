@@ -118,6 +118,11 @@ public record IpAddress(boolean v6, long high, long low) implements Comparable<I
         return v6(high & leading(prefixBits), low & leading(prefixBits - 64));
     }
 
+    /** Keeps the bits that are set in a mask of the same family. */
+    public IpAddress masked(IpAddress mask) {
+        return new IpAddress(v6, high & mask.high, low & mask.low);
+    }
+
     /** Network order, IPv4 before IPv6. */
     @Override
     public int compareTo(IpAddress other) {

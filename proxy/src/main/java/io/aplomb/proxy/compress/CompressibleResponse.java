@@ -70,10 +70,10 @@ final class CompressibleResponse {
         boolean chunked = head.isChunked();
         boolean done =
                 (chunked || head.add(FieldName.TRANSFER_ENCODING, CHUNKED))
-                        && (algorithm == Algorithm.IDENTITY
-                                || head.add(FieldName.CONTENT_ENCODING, algorithm.coding()))
                         && weaken(head)
-                        && head.add(FieldName.VARY, FieldName.ACCEPT_ENCODING.toString());
+                        && head.add(FieldName.VARY, FieldName.ACCEPT_ENCODING.toString())
+                        && (algorithm == Algorithm.IDENTITY
+                                || head.add(FieldName.CONTENT_ENCODING, algorithm.coding()));
         if (done) {
             head.remove(FieldName.CONTENT_LENGTH);
             return true;
@@ -81,7 +81,7 @@ final class CompressibleResponse {
         if (!chunked) {
             head.remove(FieldName.TRANSFER_ENCODING);
         }
-        head.remove(FieldName.CONTENT_ENCODING);
+
         return false;
     }
 

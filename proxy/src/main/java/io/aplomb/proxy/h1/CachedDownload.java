@@ -8,7 +8,6 @@ import io.aplomb.proxy.cache.StoredBody;
 import io.aplomb.proxy.compress.ResponseCompression;
 import io.aplomb.proxy.rules.ResponsePhases;
 import io.aplomb.proxy.rules.Verdict;
-import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.sample.facts.CopiedPayload;
 import io.netty.buffer.ByteBuf;
@@ -107,7 +106,7 @@ final class CachedDownload {
 
     private void sendHead(HttpHead head) {
         stream.figures().status(head.status());
-        stream.count(Counter.ofStatus(head.status()));
+
         clientKeeps = exchange.keepsClient() && !MessageHeads.isClosedByRule(head, stream);
         MessageHeads.forClient(head, clientKeeps, stream.requestBuffer().minorVersion());
         MessageHeads.spellForClient(head, stream);

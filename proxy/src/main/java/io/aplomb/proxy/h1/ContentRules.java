@@ -3,13 +3,14 @@ package io.aplomb.proxy.h1;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.proxy.rules.TcpRules;
 import io.aplomb.proxy.rules.TcpVerdict;
+import io.aplomb.proxy.stream.RulePause;
 import io.aplomb.proxy.stream.Stream;
 
 /**
  * The {@code tcp-request content} and {@code tcp-response content} rules of a proxy in HTTP mode:
- * they run before the HTTP rules (manual 4.2). Those of the request see it parsed, so there is
- * nothing to wait for. Those of the response see it only with {@code tcp-response inspect-delay}:
- * without, HAProxy decides before the response is there.
+ * they run before the HTTP rules (manual 4.2). Those of the request see it parsed, and wait only
+ * for its body. Those of the response see it only with {@code tcp-response inspect-delay}: without,
+ * HAProxy decides before the response is there.
  */
 final class ContentRules {
 
@@ -28,22 +29,20 @@ final class ContentRules {
         DROP
     }
 
-    static Outcome onRequest(Proxy proxy, Stream stream) {
-        if (proxy.rules().tcpRequestContent().isEmpty()) {
-            return Outcome.PASS;
-        }
-        stream.inputFinal(true);
+    /**
+     * @param patienceMs how long a rule may still wait for more of the body
+     */
+    static Outcome onRequest(Proxy proxy, Stream stream, long patienceMs) {
+        stream.inputFinal(patienceMs <= 0);
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
-        stream.inputFinal(false);
+        stream.inputFinal(true);
         return switch (verdict) {
-            case ACCEPT,
-                    SWITCH_TO_HTTP,
-                    SWITCH_TO_HTTP2,
-                    EXPECT_PROXY,
-                    EXPECT_NETSCALER,
-                    MORE_INPUT,
-                    FAILED ->
+            case ACCEPT, SWITCH_TO_HTTP, SWITCH_TO_HTTP2, EXPECT_PROXY, EXPECT_NETSCALER, FAILED ->
                     Outcome.PASS;
+            case MORE_INPUT -> {
+                stream.ruleState().pause(new RulePause.Input(patienceMs));
+                yield Outcome.PAUSE;
+            }
             case PAUSE -> Outcome.PAUSE;
             case REJECT, CLOSE -> Outcome.CLOSE;
             case SILENT_DROP -> Outcome.DROP;
@@ -60,10 +59,7 @@ final class ContentRules {
         if (proxy.rules().tcpResponseContent().isEmpty()) {
             return Outcome.PASS;
         }
-        stream.inputFinal(true);
-        TcpVerdict verdict = TcpRules.responseContent(proxy, stream);
-        stream.inputFinal(false);
-        return switch (verdict) {
+        return switch (TcpRules.responseContent(proxy, stream)) {
             case ACCEPT,
                     SWITCH_TO_HTTP,
                     SWITCH_TO_HTTP2,

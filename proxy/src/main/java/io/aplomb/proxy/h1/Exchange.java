@@ -258,7 +258,7 @@ final class Exchange implements Dispatch.Owner {
         loop.disarm(deadline);
         stream.timers().requestDone(loop.nowNs());
         stream.requestBody(bodyWait.payload(client, upload, request()));
-        stream.inputFinal(true);
+
         runRules();
     }
 
@@ -315,8 +315,6 @@ final class Exchange implements Dispatch.Owner {
         releaseServer(false);
         if (reply.status() >= 0) {
             stream.figures().status(reply.status());
-            stream.countFrontend(Counter.ofStatus(reply.status()));
-            stream.countBackend(Counter.ofStatus(reply.status()));
         }
         byte[] bytes = reply.bytes();
         if (bytes.length > 0) {
@@ -360,7 +358,8 @@ final class Exchange implements Dispatch.Owner {
                 }
             }
             case AWAITING_RESPONSE, FORWARDING -> pumpUpload();
-            case IDLE, RULES, PAUSED, TARPIT, DISPATCHING -> {}
+            case PAUSED -> ruleWait.inputCame();
+            case IDLE, RULES, TARPIT, DISPATCHING -> {}
         }
         if (client.bufferedBytes() >= session.bufferBytes()) {
             client.pauseReading();
@@ -722,6 +721,7 @@ final class Exchange implements Dispatch.Owner {
         tarpitted = null;
         stream.timers().ended(loop.nowNs());
         accounts.close(stream);
+        accounts.countAnswer(stream);
         stream.countFrontend(Counter.ENDED_REQUESTS);
         rules.end();
         // After leaving the backend: as in HAProxy, a line counts the others, not itself.

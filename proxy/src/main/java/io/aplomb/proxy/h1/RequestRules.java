@@ -1,6 +1,7 @@
 package io.aplomb.proxy.h1;
 
 import io.aplomb.model.proxy.Proxy;
+import io.aplomb.model.proxy.RuleSets;
 import io.aplomb.proxy.rules.RequestPhases;
 import io.aplomb.proxy.rules.Verdict;
 import io.aplomb.proxy.rules.Verdict.Plain;
@@ -21,6 +22,7 @@ final class RequestRules implements BufferedBodies {
     private final ExchangeTimeouts timeouts;
     private final BodyWait bodyWait;
     private boolean inBackend;
+    private long inspectedSinceMs;
 
     /** The content rules of the proxy it is in have run. */
     private boolean contentDone;
@@ -97,7 +99,9 @@ final class RequestRules implements BufferedBodies {
 
     private Verdict content(Proxy proxy) {
         ContentRules.Outcome outcome =
-                contentDone ? ContentRules.Outcome.PASS : ContentRules.onRequest(proxy, stream);
+                contentDone || proxy.rules().tcpRequestContent().isEmpty()
+                        ? ContentRules.Outcome.PASS
+                        : ContentRules.onRequest(proxy, stream, patienceMs(proxy.rules()));
         contentDone = outcome != ContentRules.Outcome.PAUSE;
         return switch (outcome) {
             case PASS -> Plain.CONTINUE;
@@ -105,6 +109,22 @@ final class RequestRules implements BufferedBodies {
             case CLOSE, NO_RESPONSE -> Plain.CLOSE;
             case DROP -> Plain.DROP;
         };
+    }
+
+    /** What is left of {@code tcp-request inspect-delay}; nothing once the body is there. */
+    private long patienceMs(RuleSets rules) {
+        if (rules.inspectDelayMs() == 0 || !exchange.upload().hasBody()) {
+            return 0;
+        }
+        long nowMs = exchange.session().loop().nowMs();
+        if (!stream.ruleState().waitsIn(rules.tcpRequestContent())) {
+            inspectedSinceMs = nowMs;
+        }
+        if (bodyWait.isEnough(exchange.client(), exchange.upload(), stream.requestBuffer(), 0)) {
+            return 0;
+        }
+        exchange.client().resumeReading();
+        return inspectedSinceMs + rules.inspectDelayMs() - nowMs;
     }
 
     private boolean enterBackend() {
@@ -117,7 +137,7 @@ final class RequestRules implements BufferedBodies {
         inBackend = true;
         backend.sessions().increment();
         stream.countBackend(Counter.SESSIONS);
-        stream.countBackend(Counter.REQUESTS);
+
         return true;
     }
 }

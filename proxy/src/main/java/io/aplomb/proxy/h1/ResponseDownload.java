@@ -215,6 +215,7 @@ final class ResponseDownload {
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
+            countAnswer();
             forwardInterim();
             server.releaseConsumedInput();
             if (server.input() == null) {
@@ -284,9 +285,8 @@ final class ResponseDownload {
         ServerRuntime sender = stream.serverRuntime();
         if (sender != null) {
             sender.observer().answered(head.status());
-            stream.countServer(Counter.REQUESTS);
-            stream.countServer(Counter.ofStatus(head.status()));
         }
+        countAnswer();
         BodyKind kind = body.kind();
         serverKeeps =
                 head.isPersistent()
@@ -307,6 +307,11 @@ final class ResponseDownload {
             compression.decide(head, kind);
         }
         runRules(server, in);
+    }
+
+    private void countAnswer() {
+        stream.countServer(Counter.REQUESTS);
+        stream.countServer(Counter.ofStatus(head.status()));
     }
 
     private void runRules(ServerConnection server, ByteBuf in) {
@@ -386,7 +391,7 @@ final class ResponseDownload {
     private void forwardHead(ServerConnection server, ByteBuf in, BodyKind kind) {
         int clientMinor = clientMinorVersion();
         stream.figures().status(head.status());
-        stream.count(Counter.ofStatus(head.status()));
+
         discarding = stream.ruleState().hasActed() && MessageHeads.reframe(head, kind, stream);
         unchunking = kind == BodyKind.CHUNKED && clientMinor == 0;
         if (unchunking) {

@@ -90,7 +90,7 @@ final class UnfinishedRequest {
             ErrorKind.REQUEST_ABORTED.record(stream);
             stream.countFrontend(Counter.REQUESTS);
             stream.figures().status(ErrorKind.REQUEST_ABORTED.status());
-            stream.countFrontend(Counter.ofStatus(ErrorKind.REQUEST_ABORTED.status()));
+
             exchange.finishLog();
         }
     }

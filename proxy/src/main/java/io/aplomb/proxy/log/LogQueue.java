@@ -94,11 +94,11 @@ final class LogQueue implements AutoCloseable {
     /** The octets with their line end, which counts in the limit. */
     private static byte[] line(StringBuilder builder, int maxLength) {
         byte[] octets = Octets.of(builder.append('\n').toString());
-        if (octets.length <= maxLength) {
+        if (octets.length <= maxLength + 1) {
             return octets;
         }
-        byte[] cut = Arrays.copyOf(octets, maxLength);
-        cut[maxLength - 1] = '\n';
+        byte[] cut = Arrays.copyOf(octets, maxLength + 1);
+        cut[maxLength] = '\n';
         return cut;
     }
 

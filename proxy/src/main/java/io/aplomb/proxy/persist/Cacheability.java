@@ -3,6 +3,7 @@ package io.aplomb.proxy.persist;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
+import io.aplomb.http.ListValue;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.stream.Stream;
 import java.util.Locale;
@@ -26,7 +27,9 @@ public record Cacheability(boolean cacheable, boolean withCookies) {
     /** Judges by method, status, Pragma, Cache-Control, and what says how fresh it is. */
     public static Cacheability of(HttpHead response, Stream stream) {
         HttpHead request = stream.requestHead();
-        if (request == null || !isCacheable(request.methodToken(), response.status())) {
+        boolean byDefault =
+                request != null && isCacheable(request.methodToken(), response.status());
+        if (!byDefault && !ListValue.has(response, FieldName.CACHE_CONTROL, "public")) {
             return NO;
         }
         if (response.firstValue(FieldName.PRAGMA).equalsIgnoreCase("no-cache")) {

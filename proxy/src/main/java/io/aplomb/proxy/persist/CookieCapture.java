@@ -5,6 +5,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.Captures;
 import io.aplomb.proxy.stream.Stream;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** {@code capture cookie}: keeps the first cookie of that name, with its name, for the log. */
@@ -15,7 +16,10 @@ public final class CookieCapture {
     /** Of the Cookie fields. */
     public static void ofRequest(HttpHead request, Stream stream) {
         Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
-        String found = wanted == null ? null : find(request, FieldName.COOKIE, wanted);
+        String found =
+                wanted == null
+                        ? null
+                        : find(request, from -> request.indexOf(FieldName.COOKIE, from), wanted);
         if (found != null) {
             stream.captures().requestCookie(cut(found, stream));
         }
@@ -24,7 +28,10 @@ public final class CookieCapture {
     /** Of the Set-Cookie fields, without attributes. */
     public static void ofResponse(HttpHead response, Stream stream) {
         Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
-        String found = wanted == null ? null : find(response, FieldName.SET_COOKIE, wanted);
+        String found =
+                wanted == null
+                        ? null
+                        : find(response, from -> Cookies.nextSetting(response, from), wanted);
         if (found != null) {
             stream.captures().responseCookie(cut(found, stream));
         }
@@ -36,10 +43,11 @@ public final class CookieCapture {
         return cookie.substring(0, Math.min(cookie.length(), most));
     }
 
-    private static @Nullable String find(HttpHead head, FieldName field, Captures.Cookie wanted) {
+    private static @Nullable String find(
+            HttpHead head, IntUnaryOperator nextField, Captures.Cookie wanted) {
         Cookies cookies = new Cookies();
         String prefix = wanted.prefix() ? wanted.name() : wanted.name() + "=";
-        for (int i = head.indexOf(field); i >= 0; i = head.indexOf(field, i + 1)) {
+        for (int i = nextField.applyAsInt(0); i >= 0; i = nextField.applyAsInt(i + 1)) {
             String pair = cookies.pairStartingWith(head, i, prefix);
             if (pair != null) {
                 return pair.substring(0, Math.min(pair.length(), wanted.maxLength()));

@@ -51,9 +51,8 @@ public final class ResponseCookies {
                 (config.mode() == Mode.INSERT && server != null)
                         || (config.indirect() && isDirect(stream));
         if (hides) {
-            cookies.removeFromResponse(response);
             stream.termination().responseCookie(ResponseCookie.DELETED);
-            return true;
+            return cookies.removeFromResponse(response);
         }
         String name = server == null ? null : ServerCookie.of(server);
         if (name == null || config.mode() == Mode.INSERT || config.mode() == Mode.PASSIVE) {

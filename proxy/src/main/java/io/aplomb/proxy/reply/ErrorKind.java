@@ -118,8 +118,7 @@ public enum ErrorKind {
                 stream.countServer(Counter.CONNECT_ERRORS);
             }
             case SERVER -> {
-                stream.countBackend(Counter.RESPONSE_ERRORS);
-                stream.countServer(Counter.RESPONSE_ERRORS);
+                countResponseError(stream);
                 stream.tables().count(TableDataType.HTTP_FAIL_CNT, 1);
                 ServerRuntime server = stream.serverRuntime();
                 if (server != null) {
@@ -127,6 +126,9 @@ public enum ErrorKind {
                 }
             }
             case SERVER_GONE -> {
+                if (cause == Cause.SERVER_ABORT) {
+                    countResponseError(stream);
+                }
                 stream.count(Counter.SERVER_ABORTS);
                 stream.countServer(Counter.SERVER_ABORTS);
             }
@@ -138,6 +140,14 @@ public enum ErrorKind {
     /** Notes the termination state of a stream that is ended from outside, and where it was. */
     public void recordAt(Phase where, Stream stream) {
         stream.termination().end(cause, where);
+        if (where == Phase.HEADERS) {
+            countResponseError(stream);
+        }
+    }
+
+    private static void countResponseError(Stream stream) {
+        stream.countBackend(Counter.RESPONSE_ERRORS);
+        stream.countServer(Counter.RESPONSE_ERRORS);
     }
 
     /**

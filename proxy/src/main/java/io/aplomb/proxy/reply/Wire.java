@@ -10,6 +10,7 @@ import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.rules.ResponsePhases;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.sample.Octets;
+import io.aplomb.sample.facts.CopiedPayload;
 import io.aplomb.sample.log.LogFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -37,6 +38,7 @@ final class Wire {
         if (challenge != null) {
             head.set(ConfiguredNames.field(challenge.getKey()), challenge.getValue());
         }
+        stream.responseBody(new CopiedPayload(body, true, body.length));
         String length = head.firstValue(FieldName.CONTENT_LENGTH);
         String coding = head.firstValue(FieldName.TRANSFER_ENCODING);
         if (!stream.ruleState().hasLastRulesFailed() && !ResponsePhases.afterResponse(stream)) {

@@ -229,7 +229,7 @@ public final class HttpRules {
                         && (body.complete()
                                 || (wait.atLeastBytes() > 0
                                         && body.length() >= wait.atLeastBytes()));
-        return enough || (ofRequest && resumed && stream.inputIsFinal())
+        return enough || (ofRequest && resumed)
                 ? Verdict.Plain.CONTINUE
                 : new Verdict.WaitForBody(wait.timeMs(), wait.atLeastBytes());
     }

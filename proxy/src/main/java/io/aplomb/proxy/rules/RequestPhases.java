@@ -68,7 +68,7 @@ public final class RequestPhases {
         if (stream.ruleState().begin()) {
             Verdict monitor = begin(stream);
             if (!monitor.goesOn()) {
-                return monitor;
+                return ended(monitor, stream);
             }
         }
         return ended(common(proxy, stream), stream);
@@ -327,34 +327,39 @@ public final class RequestPhases {
         switch (verdict) {
             case Verdict.Plain plain -> endedPlainly(plain, stream);
             case Verdict.Deny _ -> {
+                CookieCapture.ofRequest(stream.requestBuffer(), stream);
                 stream.tables().count(TableDataType.HTTP_ERR_CNT, 1);
                 stream.count(Counter.DENIED_REQUESTS);
                 stream.termination().end(Cause.PROXY, Phase.REQUEST);
             }
             case Verdict.Tarpit _ -> {
+                CookieCapture.ofRequest(stream.requestBuffer(), stream);
                 stream.tables().count(TableDataType.HTTP_ERR_CNT, 1);
                 stream.count(Counter.DENIED_REQUESTS);
                 stream.termination().end(Cause.PROXY, Phase.TARPIT);
             }
-            case Verdict.Answer _, Verdict.Redirect _, Verdict.Statistics _, Verdict.Metrics _ -> {
-                stream.countFrontend(Counter.INTERCEPTED);
-                stream.termination().end(Cause.LOCAL, Phase.REQUEST);
-            }
-            case Verdict.Cached _ -> {
-                if (stream.isOwnBackend()) {
-                    stream.countFrontend(Counter.INTERCEPTED);
-                }
-                stream.termination().end(Cause.LOCAL, Phase.REQUEST);
-            }
+            case Verdict.Answer _,
+                    Verdict.Redirect _,
+                    Verdict.ServerRedirect _,
+                    Verdict.Statistics _,
+                    Verdict.Metrics _,
+                    Verdict.Cached _,
+                    Verdict.Monitor _ ->
+                    answeredHere(stream);
             case Verdict.Authenticate _ -> {
                 stream.tables().count(TableDataType.HTTP_ERR_CNT, 1);
-                stream.termination().end(Cause.LOCAL, Phase.REQUEST);
+                answeredHere(stream);
             }
-            case Verdict.ServerRedirect _, Verdict.Monitor _ ->
-                    stream.termination().end(Cause.LOCAL, Phase.REQUEST);
             case Verdict.WaitForBody _ -> {}
         }
         return verdict;
+    }
+
+    private static void answeredHere(Stream stream) {
+        if (stream.isOwnBackend()) {
+            stream.countFrontend(Counter.INTERCEPTED);
+        }
+        stream.termination().end(Cause.LOCAL, Phase.REQUEST);
     }
 
     private static void endedPlainly(Verdict.Plain verdict, Stream stream) {

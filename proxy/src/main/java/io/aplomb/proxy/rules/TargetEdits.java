@@ -21,7 +21,8 @@ final class TargetEdits {
                     case URI -> head.target();
                 };
         Matcher matcher = action.pattern().matcher(present);
-        if (!matcher.find()) {
+        boolean pathless = action.part() != TargetPart.URI && head.path().isEmpty();
+        if (pathless || !matcher.find()) {
             return true;
         }
         String replacement = scratch.render(action.replacement());
@@ -36,6 +37,10 @@ final class TargetEdits {
     }
 
     static boolean set(HttpHead head, TargetPart part, String value) {
+        if (part != TargetPart.URI && head.target().equals("*")) {
+            // OPTIONS for the whole server has no place for a query.
+            return part == TargetPart.QUERY || head.setTarget(value);
+        }
         return switch (part) {
             case PATH ->
                     value.indexOf('?') < 0

@@ -51,6 +51,17 @@ public final class Accounts {
         bookedOut = 0;
     }
 
+    /**
+     * A request has ended, with whatever status or with none; 0 is that of one refused by a reset.
+     */
+    public void countAnswer(Stream stream) {
+        int status = stream.figures().status();
+        if (status != 0) {
+            stream.count(Counter.ofStatus(status));
+        }
+        stream.countBackend(Counter.REQUESTS);
+    }
+
     private static void add(Counters counters, int row, long in, long out) {
         counters.add(row, Counter.BYTES_IN, in);
         counters.add(row, Counter.BYTES_OUT, out);

@@ -48,6 +48,7 @@ public final class RuleWait {
         pause = wanted;
         switch (wanted) {
             case RulePause.Time(long timeMs) -> loop.armIn(deadline, timeMs);
+            case RulePause.Input(long timeMs) -> loop.armIn(deadline, timeMs);
             case RulePause.Name(NameLookup lookup, String host) -> {
                 loop.armIn(deadline, patienceMs(lookup.resolvers()));
                 session.services()
@@ -65,6 +66,13 @@ public final class RuleWait {
     /** Both families are asked for, one after the other; a reload may have ended the asking. */
     private static long patienceMs(Resolvers section) {
         return 2 * section.retryMs() * (section.tries() + 1L);
+    }
+
+    /** The client has sent more. */
+    public void inputCame() {
+        if (pause instanceof RulePause.Input) {
+            end();
+        }
     }
 
     /** Whether the rules wait. */

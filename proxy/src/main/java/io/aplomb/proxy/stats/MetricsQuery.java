@@ -39,7 +39,9 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
     static @Nullable MetricsQuery parse(String query) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         boolean noMaintenance = false;
+        boolean named = false;
         for (String word : query.split("&", -1)) {
+            named |= word.startsWith("scope=");
             if (word.equals("no-maint")) {
                 noMaintenance = true;
             } else if (word.equals("scope=*")) {
@@ -54,8 +56,7 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
                 scopes.add(scope);
             }
         }
-        return new MetricsQuery(
-                scopes.isEmpty() ? EnumSet.allOf(Scope.class) : scopes, noMaintenance);
+        return new MetricsQuery(named ? scopes : EnumSet.allOf(Scope.class), noMaintenance);
     }
 
     boolean wants(Scope scope) {

@@ -124,7 +124,8 @@ final class PrometheusText {
     private void process() {
         for (Map.Entry<String, InfoField> each : PROCESS) {
             InfoField field = each.getValue();
-            boolean counter = each.getKey().endsWith("_total");
+            boolean counter =
+                    each.getKey().endsWith("_total") || field == InfoField.FAILED_RESOLUTIONS;
             String name = "haproxy_process_" + each.getKey();
             head(
                     name,
@@ -250,8 +251,8 @@ final class PrometheusText {
     }
 
     private static String labels(StickTable table) {
-        String type = table.keyType().name().toLowerCase(Locale.ROOT);
-        return label("name", table.name()) + ',' + label("type", type);
+
+        return label("name", table.name()) + ',' + label("type", table.typeName());
     }
 
     private void head(String name, RowMetric.Kind kind, String description) {

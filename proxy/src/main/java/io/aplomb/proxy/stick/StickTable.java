@@ -210,6 +210,11 @@ public final class StickTable implements TrackingTable {
                 });
     }
 
+    /** The type of its keys as the configuration writes it. */
+    public String typeName() {
+        return keys.typeName();
+    }
+
     /** "# table: t, type: ip, size:204800, used:1". */
     public String header() {
         return "# table: %s, type: %s, size:%d, used:%d\n"
@@ -250,7 +255,11 @@ public final class StickTable implements TrackingTable {
 
     /** A text from the command socket as a key, or null if it is none of this table. */
     public @Nullable Value key(String text) {
-        return keys.of(Value.of(text));
+        Value key = keys.of(Value.of(text));
+        // Unlike a sample, a number is not cut to fit.
+        return key instanceof Value.IntValue(long number) && !text.matches("0*" + number)
+                ? null
+                : key;
     }
 
     // Other machines

@@ -67,7 +67,8 @@ public final class TableCommands {
     /** {@code clear table <name> [key <key> | data.<type> <operator> <value> ...]}. */
     public String clear(List<String> words) {
         if (words.isEmpty()) {
-            return "Required arguments: <table> key <key> or <table> data.<type> <operator> <value>\n";
+            return "Required arguments: <table> \"data.<store_data_type>\" <operator> <value>"
+                    + " or <table> key <key>\n";
         }
         StickTable table = table(words.getFirst());
         if (table == null) {

@@ -8,6 +8,9 @@ public sealed interface RulePause {
     /** Time that passes. */
     record Time(long timeMs) implements RulePause {}
 
+    /** More of the request, for at most so long; the same rule is tried again. */
+    record Input(long timeMs) implements RulePause {}
+
     /** The address of a host, as long as the name servers may take. */
     record Name(NameLookup lookup, String host) implements RulePause {}
 }

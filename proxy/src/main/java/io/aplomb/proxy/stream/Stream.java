@@ -154,7 +154,7 @@ public final class Stream implements SampleContext {
         requestComplete = false;
         responseComplete = false;
         serverConnected = false;
-        inputFinal = false;
+        inputFinal = true;
         requestPayload = null;
         responsePayload = null;
         requestBody = null;
@@ -208,7 +208,7 @@ public final class Stream implements SampleContext {
     public void upgradeToHttp() {
         requestComplete = false;
         notHttp = false;
-        inputFinal = false;
+        inputFinal = true;
         requestPayload = null;
         client.httpMajorVersion(1);
     }

@@ -65,11 +65,11 @@ final class LogDispatcherTest {
     }
 
     @Test
-    void log_lineLongerThanTheLimit_isCutWithItsLineEnd() throws Exception {
+    void log_lineLongerThanTheLimit_isCutBeforeItsLineEnd() throws Exception {
         try (DatagramSocket receiver = receiver()) {
             log(target(udp(receiver), Format.RAW, 6, 7, 0, null), INFO, "abcdefghij");
 
-            assertThat(receive(receiver)).isEqualTo("abcde\n");
+            assertThat(receive(receiver)).isEqualTo("abcdef\n");
         }
     }
 

@@ -38,6 +38,11 @@ class PrometheusTextTest {
     }
 
     @Test
+    void metrics_emptyScope_forgetsThoseBefore() {
+        assertThat(metrics("scope=server&scope=")).isEmpty();
+    }
+
+    @Test
     void metrics_unknownScope_isABadRequest() {
         assertThat(service.answer(sample.running(), List.of(), "GET", "scope=foo").status())
                 .isEqualTo(400);

@@ -94,7 +94,7 @@ public final class ConditionParser {
 
         private boolean word(Word word) {
             String text = word.text();
-            if (text.equals("or") || text.equals("||")) {
+            if (text.equalsIgnoreCase("or") || text.equals("||")) {
                 return nextGroup(word);
             }
             int bangs = 0;

@@ -4,9 +4,11 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.sample.Value;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +21,29 @@ final class NetworkIndex<T> implements PatternIndex<T> {
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
     private final Map<Integer, Map<IpAddress, T>> v6ByLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
+    private final List<Sparse<T>> sparse = new CopyOnWriteArrayList<>();
     private boolean hidesSome;
+
+    /** IPv4 addresses under a mask with holes, which are tried in turn after the networks. */
+    private record Sparse<T>(IpAddress address, IpAddress mask, T meaning) {
+        static <T> Sparse<T> of(String pattern, T meaning) throws BadPatternException {
+            int slash = pattern.indexOf('/');
+            IpAddress address = slash < 0 ? null : IpAddress.parse(pattern.substring(0, slash));
+            IpAddress mask = IpAddress.parse(pattern.substring(slash + 1));
+            if (address == null || mask == null || address.v6() || mask.v6()) {
+                throw new BadPatternException(
+                        "'" + pattern + "' is not a valid IPv4 or IPv6 address");
+            }
+            return new Sparse<>(address.masked(mask), mask, meaning);
+        }
+    }
 
     @Override
     public void add(String pattern, T meaning) throws BadPatternException {
         IpNetwork network = IpNetwork.parse(pattern);
         if (network == null) {
-            throw new BadPatternException("'" + pattern + "' is not a valid IPv4 or IPv6 address");
+            sparse.add(Sparse.of(pattern, meaning));
+            return;
         }
         hidesSome |=
                 family(network)
@@ -42,7 +60,19 @@ final class NetworkIndex<T> implements PatternIndex<T> {
         }
         IpAddress v4 = v4ByLength.isEmpty() ? null : address.toV4();
         T found = v4 == null ? null : find(v4ByLength, v4);
-        return found != null || v6ByLength.isEmpty() ? found : find(v6ByLength, address.toV6());
+        if (found == null && !v6ByLength.isEmpty()) {
+            found = find(v6ByLength, address.toV6());
+        }
+        return found != null || sparse.isEmpty() ? found : findSparse(address.toV4());
+    }
+
+    private @Nullable T findSparse(@Nullable IpAddress v4) {
+        for (Sparse<T> each : sparse) {
+            if (v4 != null && v4.masked(each.mask).equals(each.address)) {
+                return each.meaning;
+            }
+        }
+        return null;
     }
 
     @Override

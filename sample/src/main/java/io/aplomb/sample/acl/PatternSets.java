@@ -93,7 +93,7 @@ public final class PatternSets {
      */
     PatternSet written(String criterion, int number, SourcePosition user) {
         PatternSet set = new PatternSet(null, null);
-        set.usedBy("acl '" + criterion + "'", user, false);
+        set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", user, false);
         used.add(set);
         if (number >= 0) {
             numbersGiven.put(number, set);

@@ -184,17 +184,17 @@ final class BinaryConverters {
     }
 
     private static CompiledConverter mask(Arguments arguments) {
-        int v4Bits = (int) arguments.integer(0);
-        int v6Bits = (int) arguments.integer(1, -1);
+        IpAddress v4Mask = arguments.address(0);
+        IpAddress v6Mask = arguments.has(1) ? arguments.address(1) : null;
         return (_, value) -> {
             if (!(value instanceof Value.IpValue(IpAddress address))) {
                 return null;
             }
             IpAddress v4 = address.toV4();
             if (v4 != null && (!address.v6() || address.equals(v4.toV6()))) {
-                return Value.of(v4.masked(v4Bits));
+                return Value.of(v4.masked(v4Mask));
             }
-            return v6Bits < 0 ? null : Value.of(address.masked(v6Bits));
+            return v6Mask == null ? null : Value.of(address.masked(v6Mask));
         };
     }
 }

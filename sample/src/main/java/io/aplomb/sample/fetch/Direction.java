@@ -51,6 +51,7 @@ enum Direction {
 
     boolean mayGrow(SampleContext context) {
         Payload payload = payload(context);
-        return payload == null || !payload.complete();
+        // In HTTP mode there is a message, and never a payload.
+        return payload == null ? head(context) == null : !payload.complete();
     }
 }

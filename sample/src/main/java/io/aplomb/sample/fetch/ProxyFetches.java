@@ -98,14 +98,20 @@ final class ProxyFetches {
                 .reads(Requirement.BACKEND)
                 .as(
                         context -> {
-                            ProxyFacts backend = context.backend();
+                            ProxyFacts backend = currentBackend(context);
                             return backend == null ? null : Value.of(figure.applyAsLong(backend));
                         });
     }
 
     private static @Nullable Value backendName(SampleContext context) {
-        ProxyFacts backend = context.backend();
+        ProxyFacts backend = currentBackend(context);
         return backend == null ? null : Value.of(backend.name());
+    }
+
+    /** For a request that got none the frontend stands in, as in {@code %b}. */
+    private static @Nullable ProxyFacts currentBackend(SampleContext context) {
+        ProxyFacts backend = context.backend();
+        return backend == null && context.requestHead() != null ? context.frontend() : backend;
     }
 
     private static @Nullable Value serverName(SampleContext context) {

@@ -12,6 +12,7 @@ import io.aplomb.sample.Requirement;
 import io.aplomb.sample.SampleContext;
 import io.aplomb.sample.Value;
 import io.aplomb.sample.facts.Payload;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -97,9 +98,12 @@ final class UrlFetches {
                             name,
                             delimiter,
                             value -> {
-                                Value converted =
-                                        number ? Value.of(value).castTo(SINT) : Value.of(value);
-                                return converted != null && test.test(converted);
+                                Value found = Value.of(value);
+                                return test.test(
+                                        number
+                                                ? Objects.requireNonNullElse(
+                                                        found.castTo(SINT), Value.of(0L))
+                                                : found);
                             });
         }
     }

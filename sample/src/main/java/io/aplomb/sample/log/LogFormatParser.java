@@ -53,7 +53,7 @@ public final class LogFormatParser {
             boolean good = true;
             while (at < text.length()) {
                 char c = text.charAt(at);
-                if (c == ' ' && use == LogUse.LOG) {
+                if (c == ' ' && (use == LogUse.LOG || use == LogUse.IDENTIFIER)) {
                     separator();
                 } else if (c != '%') {
                     verbatim.append(c);
@@ -145,20 +145,18 @@ public final class LogFormatParser {
         /** Where the bracket of an expression closes: not inside its arguments or quotes. */
         private int closingBracket(int from) {
             char quote = 0;
-            int depth = 0;
+            boolean inArguments = false;
             for (int i = from; i < text.length(); i++) {
                 char c = text.charAt(i);
                 if (c == '\\' && quote != '\'') {
                     i++;
                 } else if (quote != 0) {
                     quote = c == quote ? 0 : quote;
-                } else if (depth > 0 && (c == '"' || c == '\'')) {
+                } else if (inArguments && (c == '"' || c == '\'')) {
                     quote = c;
-                } else if (c == '(') {
-                    depth++;
-                } else if (c == ')') {
-                    depth = Math.max(0, depth - 1);
-                } else if (c == ']' && depth == 0) {
+                } else if (c == '(' || c == ')') {
+                    inArguments = c == '(';
+                } else if (c == ']' && !inArguments) {
                     return i;
                 }
             }

@@ -20,7 +20,7 @@ sealed interface LogNode {
 
         void render(SampleContext context, LogUse use, StringBuilder out) {
             String text = expression.evaluateText(context);
-            if (use == LogUse.MESSAGE) {
+            if (use == LogUse.MESSAGE || use == LogUse.IDENTIFIER) {
                 LogText.appendBare(text == null ? "" : text, LogText.Encoding.MESSAGE, flags, out);
             } else if (text != null && !text.isEmpty()) {
                 LogText.append(text, LogText.Encoding.RAW, flags, out);

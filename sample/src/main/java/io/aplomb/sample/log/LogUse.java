@@ -6,6 +6,8 @@ public enum LogUse {
     LOG,
     /** A header, a path, a body: an absent value is empty, control characters are encoded. */
     MESSAGE,
+    /** A unique id: as a message, but blanks in a row are one, as in a log line. */
+    IDENTIFIER,
     /** A variable, what a check sends or expects: an absent value is empty, nothing is encoded. */
     DATA
 }

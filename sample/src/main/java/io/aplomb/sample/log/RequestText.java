@@ -24,11 +24,11 @@ record RequestText(@Nullable String method, @Nullable String uri, @Nullable Stri
     @Nullable String path() {
         String whole = uriWithoutQuery();
         int scheme = whole == null ? -1 : whole.indexOf("://");
-        if (whole == null || scheme < 0 || whole.startsWith("/")) {
+        if (whole == null || whole.startsWith("/")) {
             return whole;
         }
-        int slash = whole.indexOf('/', scheme + 3);
-        return slash < 0 ? whole : whole.substring(slash);
+        int slash = scheme < 0 ? -1 : whole.indexOf('/', scheme + 3);
+        return slash < 0 ? "" : whole.substring(slash);
     }
 
     /** With its question mark; empty when there is none. */

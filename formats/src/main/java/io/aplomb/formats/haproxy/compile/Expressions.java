@@ -28,6 +28,7 @@ import io.aplomb.sample.log.LogFormats;
 import io.aplomb.sample.log.LogUse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -78,10 +79,14 @@ final class Expressions {
         ownTables.add(new TableUse(proxy, at));
     }
 
-    /** The next word as an expression that can be evaluated there. */
+    /** The next word, and converters after blanks, as an expression that can be evaluated there. */
     SampleExpression expression(Line line, UsePoint point) throws Refusal {
         Word word = line.take("a sample expression");
-        return expression(word, word.text(), point);
+        StringBuilder text = new StringBuilder(word.text());
+        while (SampleParser.beginsWithConverter(line.peek())) {
+            text.append(',').append(line.text("a converter"));
+        }
+        return expression(word, text.toString(), point);
     }
 
     /** The expression that a word stands for. */
@@ -107,7 +112,7 @@ final class Expressions {
                     "'%s' cannot be the name of an ACL".formatted(name.text()),
                     "use letters, digits, '-', '_', '.' and ':'");
         }
-        if (Set.of("or", "if", "unless").contains(name.text())) {
+        if (Set.of("or", "if", "unless").contains(name.text().toLowerCase(Locale.ROOT))) {
             throw line.error(name, "'%s' has a meaning in conditions".formatted(name.text()));
         }
         if (line.remaining().stream().anyMatch(word -> Placeholders.isPlaceholder(word.text()))) {
@@ -200,7 +205,7 @@ final class Expressions {
 
     /** The same for {@code unique-id-format}. */
     LogFormat uniqueId(Word word) {
-        return reported(word, LogUse.MESSAGE, UsePoint.REQUEST);
+        return reported(word, LogUse.IDENTIFIER, UsePoint.REQUEST);
     }
 
     private LogFormat reported(Word word, LogUse use, UsePoint point) {

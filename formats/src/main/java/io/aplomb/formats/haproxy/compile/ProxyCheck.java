@@ -2,7 +2,6 @@ package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.Balance;
-import io.aplomb.model.proxy.TcpAction;
 import io.aplomb.model.proxy.TlsServer;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +25,9 @@ final class ProxyCheck {
         if (proxy.hasFrontend()) {
             listeners();
         }
-        if (!readsHttp()) {
+        if (!proxy.readsHttp()) {
             httpOnly();
+            dropAddressHeaders();
         }
         logs();
         statistics();
@@ -36,10 +36,16 @@ final class ProxyCheck {
         }
     }
 
-    private boolean readsHttp() {
-        return proxy.isHttp()
-                || proxy.rules.tcpRequestContent.stream()
-                        .anyMatch(rule -> rule.action() instanceof TcpAction.SwitchToHttp);
+    private void dropAddressHeaders() {
+        if (proxy.http.forwardFor != null || proxy.http.originalTo != null) {
+            findings.warning(
+                    name,
+                    "'%s' is in mode tcp: 'option forwardfor' and 'option originalto' are ignored"
+                            .formatted(proxy.section.label()),
+                    "write them in a section that is in mode http");
+            proxy.http.forwardFor = null;
+            proxy.http.originalTo = null;
+        }
     }
 
     /** HAProxy's own warning: without these, dead peers hold connections for ever. */
@@ -168,7 +174,7 @@ final class ProxyCheck {
                     case HTTP, HTTP_CLF, HTTPS -> true;
                     case CONNECT, TCP, CUSTOM -> false;
                 };
-        if (httpLog && !readsHttp() && proxy.hasFrontend() && chosen != null) {
+        if (httpLog && !proxy.readsHttp() && proxy.hasFrontend() && chosen != null) {
             findings.warning(
                     chosen,
                     "'%s' is in mode tcp: 'option %s' is taken as 'option tcplog'"

@@ -5,6 +5,7 @@ import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.ErrorReplies.ErrorReply;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.StickTableSpec;
+import io.aplomb.model.proxy.TcpAction;
 import io.aplomb.sample.acl.AclTable;
 import java.util.EnumSet;
 import java.util.Map;
@@ -89,5 +90,12 @@ final class ProxyDraft {
 
     boolean isHttp() {
         return mode == Proxy.Mode.HTTP;
+    }
+
+    /** In HTTP mode from the start, or after {@code switch-mode}. */
+    boolean readsHttp() {
+        return isHttp()
+                || rules.tcpRequestContent.stream()
+                        .anyMatch(rule -> rule.action() instanceof TcpAction.SwitchToHttp);
     }
 }
