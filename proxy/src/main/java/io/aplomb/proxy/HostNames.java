@@ -171,7 +171,7 @@ final class HostNames {
     void applyTo(RunningProxies proxies) {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {
-                if (server.config().naming() == null) {
+                if (server.hostName() == null) {
                     continue;
                 }
                 EndpointSpec place = places.get(server.config());

@@ -259,7 +259,7 @@ final class ServerServices
             return;
         }
         NameWatch former = names;
-        names = NameWatch.start(running().proxies(), this);
+        names = NameWatch.start(running().proxies(), this, former);
         if (former != null) {
             former.close();
         }

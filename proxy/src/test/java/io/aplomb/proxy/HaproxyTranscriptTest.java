@@ -78,6 +78,11 @@ final class HaproxyTranscriptTest {
         return tests("rules.txt");
     }
 
+    @TestFactory
+    Stream<DynamicTest> servers_theirChecksAndCommands_areHaproxys() throws IOException {
+        return tests("health.txt");
+    }
+
     private Stream<DynamicTest> tests(String file) throws IOException {
         String all = Files.readString(Path.of("src/test/resources/transcripts", file));
         return Stream.of(all.split("(?m)^== "))

@@ -189,7 +189,7 @@ class HealthChecksTest {
         try (HealthChecks checks = start(proxies)) {
             assertThat(checks.nowMs()).isPositive();
             assertThat(nextLine())
-                    .contains("Layer4 connection problem, info: \"Connection refused\"");
+                    .contains("Socket error, info: \"General socket error (Connection refused)\"");
             ServerRuntime server = server(proxies, "app/s");
             assertThat(server.backendRuntime().read(server, ServerHealth::check).last().status())
                     .isEqualTo(CheckStatus.L4_CONNECTION);

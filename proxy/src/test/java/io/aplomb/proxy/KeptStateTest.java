@@ -58,6 +58,30 @@ class KeptStateTest {
     }
 
     @Test
+    void stateFile_portsAndPlacesOfChecks_areRestoredUntilAReloadEditsThem() throws Exception {
+        String global = "server-state-base " + folder;
+        String lines =
+                """
+                load-server-state-from-file local
+                server s 127.0.0.1:%d no-ssl disabled check agent-check addr localhost port 1
+                """;
+        try (var before = new SteeredServer(global, lines.formatted(1))) {
+            assertThat(before.command("show servers state"))
+                    .endsWith(" 1 - -1 1 127.0.0.1 127.0.0.1 1");
+            before.command(
+                    "set server be/s addr 127.0.0.1 port 2; set server be/s check-addr 127.0.0.3 port 3; set server be/s agent-addr 127.0.0.4 port 4");
+            Files.writeString(folder.resolve("be"), before.command("show servers state"));
+        }
+        try (var after = new SteeredServer(global, lines.formatted(1))) {
+            assertThat(after.command("show servers state"))
+                    .endsWith(" 2 - -1 3 127.0.0.3 127.0.0.4 4");
+
+            after.reload(lines.formatted(5));
+            assertThat(after.stat("s", "addr")).isEqualTo("127.0.0.1:5");
+        }
+    }
+
+    @Test
     void stateFile_restart_restoresWhatTheConfigurationHasNotChanged() throws Exception {
         String global = "server-state-base " + folder;
         String lines =

@@ -103,6 +103,8 @@ public final class RunningProxy implements AutoCloseable {
                 config.userLists(),
                 config.caches(),
                 config.logs(),
+                config.resolvers(),
+                config.httpClient(),
                 config.environment(),
                 config.patterns(),
                 config.acmeCertificates(),

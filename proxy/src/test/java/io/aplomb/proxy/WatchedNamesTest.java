@@ -71,6 +71,45 @@ class WatchedNamesTest {
     }
 
     @Test
+    void aServerWithAnAddressIsGivenAName_andLogsAndCountsItAsHaproxy() throws Exception {
+        names.host("app.test", "127.0.0.2");
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(
+                        configuration("server s 127.0.0.1:80 %s\n log ring@buf0 local0"))) {
+            assertThat(proxy.server().command("show stat domain resolvers"))
+                    .startsWith("# id,pid,sent,send_error,valid,update,")
+                    .contains("\nhere,small,0,0,0,0,");
+
+            proxy.server().command("set server app/s fqdn app.test");
+            Supplier<String> log = () -> proxy.server().command("show events buf0");
+            Patience.await(
+                    "the line",
+                    () ->
+                            log.get()
+                                    .contains(
+                                            "app/s changed its IP from 127.0.0.1 to 127.0.0.2 by small/here."),
+                    log);
+
+            proxy.server().command("set server app/s fqdn other.test");
+            assertThat(proxy.server().command("show stat domain resolvers typed"))
+                    .contains("N.5.update:MGP:u64:1\n");
+        }
+    }
+
+    @Test
+    void aServiceNeedsNoFurtherAnswerWhenAddressesComeAlong() throws Exception {
+        names.sendAdditionalRecords();
+        names.service("_http._tcp.app.test", "one.app.test", 8123, 1);
+        try (ServerUnderTest proxy =
+                ServerUnderTest.start(configuration("server s _http._tcp.app.test %s"))) {
+            await(proxy, servers -> servers.equals(List.of("127.0.0.8")));
+
+            assertThat(proxy.server().command("show servers state app"))
+                    .contains(" one.app.test 8123 _http._tcp.app.test ");
+        }
+    }
+
+    @Test
     void aNameServerIsAskedOverTcp() throws Exception {
         names.host("app.test", "127.0.0.5");
         try (ScriptedServer tcp = ScriptedServer.running(names::answerOn);

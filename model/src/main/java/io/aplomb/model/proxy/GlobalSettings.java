@@ -202,7 +202,7 @@ public record GlobalSettings(
      * What holds for all health checks.
      *
      * @param maxSpreadMs {@code max-spread-checks}: from the first check to the last first one, 0
-     *     for the shortest interval
+     *     for their intervals
      * @param neverSendLocal {@code pp2-never-send-local}
      */
     public record Checks(long maxSpreadMs, boolean neverSendLocal) {

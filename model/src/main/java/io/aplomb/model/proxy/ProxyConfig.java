@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param userLists user lists by name
  * @param caches {@code cache} sections in file order
  * @param logs rings and forwarders of log lines
+ * @param resolvers {@code resolvers} sections in file order
  * @param environment variables the configuration ended with ({@code setenv} included), for {@code
  *     env()} fetches
  * @param patterns those of its ACLs and maps, which rules and the runtime socket may change
@@ -26,6 +27,8 @@ public record ProxyConfig(
         Map<String, UserList> userLists,
         List<CacheSection> caches,
         LogServices logs,
+        List<Resolvers> resolvers,
+        HttpClientSettings httpClient,
         Map<String, String> environment,
         PatternSets patterns,
         List<AcmeCertificate> acmeCertificates,
@@ -36,6 +39,7 @@ public record ProxyConfig(
         peers = Map.copyOf(peers);
         userLists = Map.copyOf(userLists);
         caches = List.copyOf(caches);
+        resolvers = List.copyOf(resolvers);
         environment = Map.copyOf(environment);
         acmeCertificates = List.copyOf(acmeCertificates);
     }

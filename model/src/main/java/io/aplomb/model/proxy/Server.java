@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param maxConn concurrent requests, 0 for no limit
  * @param minConn see {@code fullconn}, 0 for none
  * @param maxQueue waiting requests, 0 for no limit
+ * @param saysNoTls {@code no-ssl}, which state files tell from a line that is silent on TLS
  * @param protocol {@code proto}: how it is asked where TLS does not agree on something else
- * @param naming how its name becomes an address, null for one that is configured by address
+ * @param naming how its name becomes an address, null for one with an address and no {@code
+ *     resolvers}
  * @param staysOutOfTables {@code non-stick}: no stick table remembers it
  * @param poolName idle connections serve only requests for which this is the same; null for the
  *     name sent in TLS
@@ -47,6 +49,7 @@ public record Server(
         @Nullable String redirectPrefix,
         @Nullable String track,
         @Nullable TlsClient tls,
+        boolean saysNoTls,
         ServerCheck check,
         SendProxy sendProxy,
         Protocol protocol,

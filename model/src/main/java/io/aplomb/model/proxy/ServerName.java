@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How the name of a server becomes an address (manual 5.3).
  *
- * @param name a host, or with an underscore in front a service with SRV records (RFC 2782)
+ * @param name a host, or with an underscore in front a service with SRV records (RFC 2782); empty
+ *     for a server that has none yet
  * @param first where its address comes from at the start, in this order; a server for which nobody
  *     knows one cannot be started
  * @param resolvers who is asked while it runs, null for nobody

@@ -1,9 +1,10 @@
 package io.aplomb.proxy.admin;
 
+import static io.aplomb.proxy.admin.CommandSyntax.word;
+
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.model.proxy.RefusedChangeException;
 import io.aplomb.proxy.health.ServerHealth;
-import io.aplomb.proxy.runtime.AgentTarget;
 import io.aplomb.proxy.runtime.CheckTarget;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stats.ServerAction;
@@ -61,14 +62,15 @@ final class CheckCommands {
 
     /** {@code set server BACKEND/SERVER what VALUES}. */
     String set(String what, ServerRuntime server, List<String> values) {
-        return switch (what) {
-            case "agent" -> agent(server, values);
-            case "agent-addr" -> agentAddress(server, values);
-            case "agent-port" -> agentPort(server, values);
-            case "agent-send" -> agentSend(server, values);
-            case "check-addr" -> checkAddress(server, values);
-            default -> checkPort(server, values);
-        };
+        try {
+            return switch (what) {
+                case "agent" -> agent(server, values);
+                case "agent-send" -> agentSend(server, values);
+                default -> move(what, server, values);
+            };
+        } catch (RefusedChangeException refused) {
+            return refused.reason();
+        }
     }
 
     private static boolean isAgentOn(ServerRuntime server) {
@@ -90,39 +92,6 @@ final class CheckCommands {
         };
     }
 
-    private static String agentAddress(ServerRuntime server, List<String> values) {
-        if (!isAgentOn(server)) {
-            return NO_AGENT;
-        }
-        if (values.isEmpty()) {
-            return "set server <b>/<s> agent-addr requires an address and optionally a port.\n";
-        }
-        Place place = place(values);
-        if (place.error() != null) {
-            return place.error();
-        }
-        AgentTarget moved = server.agentTarget();
-        moved = place.address() == null ? moved : moved.withAddress(place.address());
-        server.askAgentAt(place.port() == null ? moved : moved.withPort(place.port()));
-        return "";
-    }
-
-    private static String agentPort(ServerRuntime server, List<String> values) {
-        if (!isAgentOn(server)) {
-            return NO_AGENT;
-        }
-        if (values.isEmpty()) {
-            return "set server <b>/<s> agent-port requires a port.\n";
-        }
-        Long port = Numbers.natural(values.getFirst());
-        String error = portError(port);
-        if (error != null || port == null) {
-            return String.valueOf(error);
-        }
-        server.askAgentAt(server.agentTarget().withPort(port.intValue()));
-        return "";
-    }
-
     private static String agentSend(ServerRuntime server, List<String> values) {
         if (!isAgentOn(server)) {
             return NO_AGENT + ".\n";
@@ -132,57 +101,40 @@ final class CheckCommands {
         return "";
     }
 
-    private static String checkAddress(ServerRuntime server, List<String> values) {
-        if (!isCheckOn(server)) {
-            return NO_CHECK;
-        }
+    /** {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
+    private static String move(String what, ServerRuntime server, List<String> values)
+            throws RefusedChangeException {
+        boolean agent = what.startsWith("agent");
+        boolean portAlone = what.endsWith("port");
         if (values.isEmpty()) {
-            return "set server <b>/<s> check-addr requires an address and optionally a port.\n";
+            return "set server <b>/<s> %s requires %s.\n"
+                    .formatted(what, portAlone ? "a port" : "an address and optionally a port");
         }
-        Place place = place(values);
-        if (place.error() != null) {
-            return place.error();
+        if (agent ? !isAgentOn(server) : !isCheckOn(server)) {
+            return agent ? NO_AGENT : NO_CHECK;
         }
-        CheckTarget moved = server.checkTarget();
-        moved = place.address() == null ? moved : moved.withAddress(place.address());
-        server.checkAt(place.port() == null ? moved : moved.withPort(place.port()));
+        CheckTarget former = agent ? server.agentTarget().place() : server.checkTarget();
+        CheckTarget next =
+                portAlone ? former.withPort(port(values.getFirst())) : moved(former, values);
+        if (agent) {
+            server.askAgentAt(server.agentTarget().at(next));
+        } else if (next.port() == 0 && former.port() != 0 && server.usesClientPort()) {
+            return "can't unset 'port' since MAPPORTS is in use";
+        } else {
+            server.checkAt(next);
+        }
         return "";
     }
 
-    private static String checkPort(ServerRuntime server, List<String> values) {
-        if (!isCheckOn(server)) {
-            return NO_CHECK;
-        }
-        if (values.isEmpty()) {
-            return "set server <b>/<s> check-port requires a port.\n";
-        }
-        Long port = Numbers.natural(values.getFirst());
-        String error = portError(port);
-        if (error != null || port == null) {
-            return String.valueOf(error);
-        }
-        server.checkAt(server.checkTarget().withPort(port.intValue()));
-        return "";
-    }
-
-    /** {@code ADDRESS [port PORT]}, or what is wrong with it. */
-    private record Place(
-            @Nullable EndpointSpec address, @Nullable Integer port, @Nullable String error) {}
-
-    private static Place place(List<String> values) {
+    /** {@code ADDRESS [port PORT]}. */
+    private static CheckTarget moved(CheckTarget former, List<String> values)
+            throws RefusedChangeException {
         IpAddress ip = resolved(values.getFirst());
         if (ip == null) {
-            return new Place(null, null, "invalid addr '" + values.getFirst() + "'");
+            throw new RefusedChangeException("invalid addr '" + values.getFirst() + "'");
         }
-        EndpointSpec address = new EndpointSpec.Inet(ip, 0);
-        if (values.size() < 3 || !values.get(1).equals("port")) {
-            return new Place(address, null, null);
-        }
-        Long port = Numbers.natural(values.get(2));
-        String error = portError(port);
-        return error != null || port == null
-                ? new Place(null, null, error)
-                : new Place(address, port.intValue(), null);
+        CheckTarget moved = former.withAddress(ip);
+        return word(values, 1).equals("port") ? moved.withPort(port(word(values, 2))) : moved;
     }
 
     /** An address, or one of a name; blocks while it is looked up. */
@@ -198,10 +150,14 @@ final class CheckCommands {
         }
     }
 
-    private static @Nullable String portError(@Nullable Long port) {
-        if (port == null) {
-            return "provided port is not an integer";
+    private static int port(String text) throws RefusedChangeException {
+        if (!text.matches("-?[0-9]{1,9}")) {
+            throw new RefusedChangeException("provided port is not an integer");
         }
-        return port > MAX_PORT ? "provided port is invalid" : null;
+        int port = Integer.parseInt(text);
+        if (port < 0 || port > MAX_PORT) {
+            throw new RefusedChangeException("provided port is invalid");
+        }
+        return port;
     }
 }

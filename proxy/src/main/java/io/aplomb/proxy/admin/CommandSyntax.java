@@ -23,6 +23,11 @@ final class CommandSyntax {
                 .toList();
     }
 
+    /** The word at an index; empty where there is none. */
+    static String word(List<String> words, int index) {
+        return index < words.size() ? words.get(index) : "";
+    }
+
     private static List<String> split(String text, String separators) {
         List<String> parts = new ArrayList<>();
         int start = 0;

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.admin;
 
+import io.aplomb.model.proxy.StatsSocket.Level;
 import io.aplomb.proxy.log.Rings;
 import java.util.List;
 
@@ -18,6 +19,9 @@ final class EventCommands {
     String show(List<String> rest, CommandSession session) {
         if (rest.isEmpty()) {
             return list();
+        }
+        if (!session.isAtLeast(Level.OPERATOR)) {
+            return RuntimeCommands.DENIED;
         }
         String name = rest.getFirst();
         if (name.equals("stdout") || name.equals("stderr")) {

@@ -131,7 +131,11 @@ final class FrontendCommands {
         if (rest.isEmpty()) {
             return "A frontend name is expected.\n";
         }
-        FrontendRuntime frontend = around.running().get().frontend(rest.getFirst());
-        return frontend == null ? "No such frontend.\n" : command.apply(frontend);
+        String name = rest.getFirst();
+        return around.running().get().frontends().stream()
+                .filter(each -> name.equals(each.name()) || name.equals("#" + each.config().id()))
+                .findFirst()
+                .map(command)
+                .orElse("No such frontend.\n");
     }
 }

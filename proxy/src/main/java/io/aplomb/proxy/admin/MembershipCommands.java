@@ -5,6 +5,7 @@ import io.aplomb.model.proxy.RefusedChangeException;
 import io.aplomb.proxy.change.ServerChanges;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.RunningProxies;
+import io.aplomb.proxy.runtime.ServerRuntime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -34,12 +35,20 @@ final class MembershipCommands {
         return "Server deleted.";
     }
 
-    /** The same words with {@code backend/server} as two. */
-    private static List<String> split(List<String> rest) throws RefusedChangeException {
+    /** The same words with {@code backend/server} as two, and names for ids. */
+    private List<String> split(List<String> rest) throws RefusedChangeException {
         if (rest.isEmpty() || !rest.getFirst().matches("[^/]*/.+")) {
             throw new RefusedChangeException(NO_NAME);
         }
         List<String> words = new ArrayList<>(List.of(rest.getFirst().split("/", 2)));
+        BackendRuntime backend = NamedServer.backend(proxies, words.getFirst());
+        if (backend != null) {
+            words.set(0, backend.name());
+            ServerRuntime server = NamedServer.server(backend, words.get(1));
+            if (server != null) {
+                words.set(1, server.name());
+            }
+        }
         words.addAll(rest.subList(1, rest.size()));
         return words;
     }
@@ -105,7 +114,7 @@ final class MembershipCommands {
         if (rest.isEmpty()) {
             throw new RefusedChangeException("A backend name is expected.\n");
         }
-        BackendRuntime backend = proxies.backend(rest.getFirst());
+        BackendRuntime backend = NamedServer.backend(proxies, rest.getFirst());
         if (backend == null) {
             throw new RefusedChangeException("No such backend.\n");
         }

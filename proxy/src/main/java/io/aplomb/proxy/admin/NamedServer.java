@@ -19,7 +19,7 @@ final class NamedServer {
             Function<ServerRuntime, String> command) {
         String name = rest.isEmpty() ? "" : rest.getFirst();
         int slash = name.indexOf('/');
-        if (slash < 0 || slash == name.length() - 1) {
+        if (slash <= 0 || slash == name.length() - 1) {
             return "Require 'backend/server'.\n";
         }
         BackendRuntime backend = backend(around.running().get(), name.substring(0, slash));
@@ -27,10 +27,14 @@ final class NamedServer {
             return "No such backend.\n";
         }
         ServerRuntime server = server(backend, name.substring(slash + 1));
-        return server == null ? "No such server.\n" : command.apply(server);
+        if (server == null) {
+            return "No such server.\n";
+        }
+        return backend.config().disabled() ? "Proxy is disabled.\n" : command.apply(server);
     }
 
-    private static @Nullable BackendRuntime backend(RunningProxies all, String word) {
+    /** By its name or {@code #id}. */
+    static @Nullable BackendRuntime backend(RunningProxies all, String word) {
         return word.startsWith("#")
                 ? all.backends().stream()
                         .filter(each -> word.equals("#" + each.id()))
@@ -39,7 +43,8 @@ final class NamedServer {
                 : all.backend(word);
     }
 
-    private static @Nullable ServerRuntime server(BackendRuntime backend, String word) {
+    /** Likewise. */
+    static @Nullable ServerRuntime server(BackendRuntime backend, String word) {
         return word.startsWith("#")
                 ? backend.servers().stream()
                         .filter(each -> word.equals("#" + each.id()))

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.admin;
 
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Numbers as the commands take them. */
@@ -9,10 +10,19 @@ final class Numbers {
 
     private Numbers() {}
 
-    /** A number of at most ten digits and above 0, or null. */
-    static @Nullable Long positive(String text) {
-        Long number = natural(text);
-        return number == null || number == 0 ? null : number;
+    /** A time above 0, with or without a unit from seconds to days, or null. */
+    static @Nullable Long seconds(String text) {
+        if (!text.matches("[1-9][0-9]{0,6}[smhd]?")) {
+            return null;
+        }
+        TimeUnit unit =
+                switch (text.charAt(text.length() - 1)) {
+                    case 'm' -> TimeUnit.MINUTES;
+                    case 'h' -> TimeUnit.HOURS;
+                    case 'd' -> TimeUnit.DAYS;
+                    default -> TimeUnit.SECONDS;
+                };
+        return unit.toSeconds(Long.parseLong(text.replaceFirst("[smhd]", "")));
     }
 
     /** A number of at most ten digits, or null. */

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.admin;
 
+import io.aplomb.model.proxy.RefusedChangeException;
 import io.aplomb.sample.Value;
 import io.aplomb.sample.acl.BadPatternException;
 import io.aplomb.sample.acl.PatternEntry;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PatternCommands {
 
+    private static final String REFERENCE = "#0x";
     private static final String NOT_FOUND = "Key not found.\n";
 
     private final PatternSets sets;
@@ -168,7 +170,7 @@ final class PatternCommands {
     }
 
     /** Maps only. */
-    String change(List<String> words) {
+    String change(List<String> words) throws RefusedChangeException {
         if (words.size() < 3) {
             return "'set map' expects three parameters: map identifier, key and value.\n";
         }
@@ -179,16 +181,17 @@ final class PatternCommands {
         String key = words.get(1);
         try {
             boolean done =
-                    key.startsWith("#")
+                    key.startsWith(REFERENCE)
                             ? set.set(entry(key), words.get(2))
                             : set.set(key, words.get(2));
-            return done ? "" : "entry not found.\n";
+            String missing = key.startsWith(REFERENCE) ? "key or pattern" : "entry";
+            return done ? "" : missing + " not found.\n";
         } catch (BadPatternException wrong) {
             return wrong.reason() + ".\n";
         }
     }
 
-    String delete(List<String> words) {
+    String delete(List<String> words) throws RefusedChangeException {
         if (words.size() < 2) {
             return "This command expects two parameters: %s identifier and key.\n"
                     .formatted(kind());
@@ -198,7 +201,7 @@ final class PatternCommands {
             return unknown();
         }
         String key = words.get(1);
-        boolean done = key.startsWith("#") ? set.remove(entry(key)) : set.remove(key);
+        boolean done = key.startsWith(REFERENCE) ? set.remove(entry(key)) : set.remove(key);
         return done ? "" : NOT_FOUND;
     }
 
@@ -251,12 +254,13 @@ final class PatternCommands {
         return null;
     }
 
-    /** The entry's number in {@code #0x1a2b}, or one that nobody has. */
-    private static long entry(String reference) {
+    /** The entry's number in {@code #0x1a2b}. */
+    private static long entry(String reference) throws RefusedChangeException {
         try {
             return Long.decode(reference.substring(1));
         } catch (NumberFormatException none) {
-            return -1;
+            throw new RefusedChangeException(
+                    "Malformed identifier. Please use #<id> or <file>.\n", none);
         }
     }
 

@@ -2,8 +2,10 @@ package io.aplomb.proxy.admin;
 
 import io.aplomb.proxy.dns.NameServerFigures;
 import io.aplomb.proxy.dns.Tally;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** {@code show resolvers} (management manual 9.3). */
 final class ResolverText {
@@ -25,6 +27,49 @@ final class ResolverText {
                     }
                 });
         return out.toString();
+    }
+
+    /** {@code show stat domain resolvers}, as CSV or typed. */
+    static String statistics(Map<String, List<NameServerFigures>> sections, boolean typed) {
+        StringBuilder out = new StringBuilder();
+        if (!typed) {
+            out.append(
+                    Arrays.stream(Tally.values())
+                            .map(ResolverText::column)
+                            .collect(Collectors.joining(",", "# id,pid,", ",\n")));
+        }
+        sections.forEach(
+                (name, servers) ->
+                        servers.forEach(
+                                server ->
+                                        out.append(
+                                                typed ? typed(name, server) : csv(name, server))));
+        return out.toString();
+    }
+
+    private static String csv(String section, NameServerFigures figures) {
+        return Arrays.stream(Tally.values())
+                .map(what -> Long.toString(figures.of(what)))
+                .collect(
+                        Collectors.joining(
+                                ",", figures.server().name() + "," + section + ",", ",\n"));
+    }
+
+    private static String typed(String section, NameServerFigures figures) {
+        return "N.0.id:CGP:str:%s\nN.1.pid:CGP:str:%s\n".formatted(figures.server().name(), section)
+                + Arrays.stream(Tally.values())
+                        .map(
+                                what ->
+                                        "N.%d.%s:MGP:u64:%d\n"
+                                                .formatted(
+                                                        what.ordinal() + 2,
+                                                        column(what),
+                                                        figures.of(what)))
+                        .collect(Collectors.joining());
+    }
+
+    private static String column(Tally what) {
+        return what == Tally.SND_ERROR ? "send_error" : what.label();
     }
 
     private static void append(StringBuilder out, NameServerFigures figures) {

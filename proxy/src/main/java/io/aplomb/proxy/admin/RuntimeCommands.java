@@ -382,7 +382,7 @@ public final class RuntimeCommands {
         if (rest.size() < 2) {
             return "Expects an integer value.\n";
         }
-        Long seconds = Numbers.positive(rest.get(1));
+        Long seconds = Numbers.seconds(rest.get(1));
         if (seconds == null) {
             return "Invalid timeout value.\n";
         }

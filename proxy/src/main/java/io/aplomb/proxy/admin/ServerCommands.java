@@ -1,5 +1,7 @@
 package io.aplomb.proxy.admin;
 
+import static io.aplomb.proxy.admin.CommandSyntax.word;
+
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.RefusedChangeException;
@@ -13,6 +15,8 @@ import java.util.function.Function;
 /** Commands about one server, named {@code backend/server}. */
 final class ServerCommands {
 
+    private static final int MAX_PORT = 65_535;
+    private static final String BY = " by 'stats socket command'\n";
     private static final String WEIGHT_EXPECTED = "Require <weight> or <weight%>.\n";
 
     private final RuntimeCommands.Surroundings around;
@@ -104,7 +108,12 @@ final class ServerCommands {
         try {
             around.changes().get().rename(server, wanted);
             return "%s/%s changed its FQDN from %s to %s%s"
-                    .formatted(server.backendRuntime().name(), server.name(), before, wanted, BY);
+                    .formatted(
+                            server.backendRuntime().name(),
+                            server.name(),
+                            before == null ? "(null)" : before,
+                            wanted,
+                            BY);
         } catch (RefusedChangeException refused) {
             return refused.reason();
         }
@@ -174,32 +183,54 @@ final class ServerCommands {
         if (wanted == null) {
             return "Invalid addr '" + values.getFirst() + "'" + BY;
         }
+        if (!(server.endpoint() instanceof EndpointSpec.Inet
+                || server.endpoint() instanceof EndpointSpec.Host)) {
+            return "Update for the current server address family is only supported through configuration file"
+                    + BY;
+        }
         IpAddress before = server.address();
-        StringBuilder told = new StringBuilder();
-        told.append(
+        String told =
                 wanted.equals(before)
                         ? "no need to change the addr"
                         : "IP changed from '%s' to '%s'"
-                                .formatted(before == null ? "(none)" : before, wanted));
-        int port = server.port();
-        if (values.size() > 2 && values.get(1).equals("port")) {
-            Long number = Numbers.positive(values.get(2));
-            if (number == null || number > 65_535) {
-                told.append(", problem converting port '").append(values.get(2));
-                return told.append("' to an int").append(BY).toString();
-            }
-            told.append(
-                    number == port
-                            ? ", no need to change the port"
-                            : ", port changed from '%d' to '%d'".formatted(port, number));
-            port = number.intValue();
+                                .formatted(before == null ? "(none)" : before, wanted);
+        if (word(values, 1).equals("port")) {
+            told += ", " + moveToPort(server, wanted, word(values, 2));
         }
-        server.moveTo(new EndpointSpec.Inet(wanted, port));
-        around.control().change(server, health -> health.nameFound(around.control().nowMs()));
-        return told.append(BY).toString();
+        server.moveTo(new EndpointSpec.Inet(wanted, server.port()));
+        around.control()
+                .change(
+                        server,
+                        health ->
+                                health.nameFound(
+                                        String.valueOf(server.hostName()),
+                                        around.control().nowMs()));
+        return told + BY;
     }
 
-    private static final String BY = " by 'stats socket command'\n";
+    /** With a sign it is an offset to the port that the client came to. */
+    private static String moveToPort(ServerRuntime server, IpAddress address, String text) {
+        if (!text.matches("[-+]?[0-9]{1,5}") || Math.abs(Integer.parseInt(text)) > MAX_PORT) {
+            return "problem converting port '%s' to an int".formatted(text);
+        }
+        int number = Integer.parseInt(text);
+        boolean relative = !Character.isDigit(text.charAt(0));
+        if (relative && server.checkTarget().port() == 0) {
+            return "can't change <port> to port map because it is incompatible with current health check port configuration (use 'port' statement from the 'server' directive.";
+        }
+        String before = portText(server);
+        server.portOffset(relative ? number : 0);
+        server.moveTo(new EndpointSpec.Inet(address, relative ? 0 : number));
+        return before.equals(portText(server))
+                ? "no need to change the port"
+                : "port changed from '%s' to '%s'".formatted(before, portText(server));
+    }
+
+    private static String portText(ServerRuntime server) {
+        return server.portOffset() == 0
+                ? Integer.toString(server.port())
+                : "%+d".formatted(server.portOffset());
+    }
 
     private String with(List<String> rest, Function<ServerRuntime, String> command) {
         return NamedServer.with(around, rest, command);

@@ -51,7 +51,10 @@ final class SettingCommands {
             return "Missing either 'expr', 'fmt' or expression.\n";
         }
         if (rest.size() > last + 1) {
-            return "Too many arguments. Spaces must be escaped using a backslash.\n";
+            return last == 1
+                    ? "'set var': arg type must be either 'expr' or 'fmt' but got '%s'."
+                            .formatted(rest.get(1))
+                    : "Too many arguments. Spaces must be escaped using a backslash.\n";
         }
         String name = rest.getFirst();
         if (!name.startsWith(SCOPE)) {

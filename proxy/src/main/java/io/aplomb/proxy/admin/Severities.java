@@ -14,7 +14,7 @@ final class Severities {
                     "New |Transaction |Server deleted|Backend (published|unpublished|deleted)|\\S+-mode is |OCSP Response updated|TLS ticket key updated|.* deleted( in .*)?!");
     private static final Pattern MOVED =
             Pattern.compile(
-                    "IP changed |no need to change |\\S+ changed its FQDN|server ssl setting");
+                    "IP changed |no need to change |\\S+ changed its FQDN|server ssl setting|[Ii]nvalid addr |provided port |\\w+ checks are not enabled on this server$");
     private static final Pattern PROGRESS = Pattern.compile("Committing |Inserting ");
     private static final Pattern NO_DUMP =
             Pattern.compile(

@@ -1,5 +1,7 @@
 package io.aplomb.proxy.admin;
 
+import static io.aplomb.proxy.admin.CommandSyntax.word;
+
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.proxy.change.StateText;
@@ -36,8 +38,24 @@ final class ShowCommands {
         return around.running().get();
     }
 
-    /** {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
+    /** {@code show stat [domain <proxy|resolvers>] ...}. */
     String statistics(List<String> rest) {
+        if (!word(rest, 0).equals("domain")) {
+            return ofProxies(rest);
+        }
+        return switch (word(rest, 1)) {
+            case "proxy" -> ofProxies(rest.subList(2, rest.size()));
+            case "resolvers" ->
+                    rest.contains("json")
+                            ? "Resolvers are shown as CSV or 'typed' only.\n"
+                            : ResolverText.statistics(
+                                    around.nameServers().get(), rest.contains("typed"));
+            default -> "Invalid statistics domain.\n";
+        };
+    }
+
+    /** {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
+    private String ofProxies(List<String> rest) {
         StatsSnapshot snapshot = around.statistics().read(running());
         int proxyId = -1;
         int types = -1;
@@ -72,7 +90,10 @@ final class ShowCommands {
 
     private int idOf(String proxyName) {
         return running().sections().stream()
-                .filter(proxy -> proxy.name().equals(proxyName))
+                .filter(
+                        proxy ->
+                                proxy.name().equals(proxyName)
+                                        || proxyName.equals("#" + proxy.id()))
                 .mapToInt(proxy -> proxy.id())
                 .findFirst()
                 .orElse(0);
@@ -143,7 +164,7 @@ final class ShowCommands {
         if (rest.isEmpty()) {
             return running().backends();
         }
-        BackendRuntime backend = running().backend(rest.getFirst());
+        BackendRuntime backend = NamedServer.backend(running(), rest.getFirst());
         return backend == null ? null : List.of(backend);
     }
 

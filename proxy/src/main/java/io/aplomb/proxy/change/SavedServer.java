@@ -2,9 +2,11 @@ package io.aplomb.proxy.change;
 
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.proxy.health.CheckStatus;
 import io.aplomb.proxy.health.SavedHealth;
 import io.aplomb.proxy.health.ServerState;
+import io.aplomb.proxy.runtime.CheckTarget;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -27,6 +29,8 @@ record SavedServer(
         int port,
         String hostName,
         boolean renamed,
+        CheckTarget check,
+        CheckTarget agent,
         SavedHealth health) {
     private static final int MAX_WEIGHT = 256;
     private static final int MAX_PORT = 65_535;
@@ -39,7 +43,7 @@ record SavedServer(
                     ServerState.RUNNING,
                     ServerState.STOPPING);
 
-    /** Those that every version since HAProxy 1.9 writes, in their order. */
+    /** In their order; those behind {@code SRVRECORD} came after HAProxy 1.9 and may be missing. */
     private enum Column {
         BE_ID,
         BE_NAME,
@@ -60,7 +64,12 @@ record SavedServer(
         FORCED_ID,
         FQDN,
         PORT,
-        SRVRECORD
+        SRVRECORD,
+        USE_SSL,
+        CHECK_PORT,
+        CHECK_ADDR,
+        AGENT_ADDR,
+        AGENT_PORT
     }
 
     /**
@@ -72,8 +81,9 @@ record SavedServer(
         Iterator<String> words = List.of(line.strip().split("\\s+", -1)).iterator();
         Map<Column, String> values = new EnumMap<>(Column.class);
         for (Column column : Column.values()) {
-            Check.argument(words.hasNext(), "too few columns");
-            values.put(column, words.next());
+            Check.argument(
+                    words.hasNext() || column.compareTo(Column.SRVRECORD) > 0, "too few columns");
+            values.put(column, words.hasNext() ? words.next() : "-");
         }
         Row row = new Row(values);
         int admin = row.number(Column.ADMIN_STATE, Integer.MAX_VALUE);
@@ -82,9 +92,11 @@ record SavedServer(
                 row.text(Column.BE_NAME),
                 row.text(Column.NAME),
                 IpAddress.parse(row.text(Column.ADDR)),
-                row.number(Column.PORT, MAX_PORT),
+                row.port(Column.PORT),
                 service.equals("-") ? row.text(Column.FQDN) : service,
-                (admin & StateText.RENAMED) != 0,
+                (admin & StateText.RENAMED) != 0 && service.equals("-"),
+                row.target(Column.CHECK_ADDR, Column.CHECK_PORT),
+                row.target(Column.AGENT_ADDR, Column.AGENT_PORT),
                 healthOf(row, admin));
     }
 
@@ -112,6 +124,16 @@ record SavedServer(
     private record Row(Map<Column, String> values) {
         String text(Column column) {
             return Check.present(values.get(column), "column");
+        }
+
+        /** 0 for none, and for a negative offset, which is written in ten digits. */
+        int port(Column column) {
+            return text(column).matches("-|[0-9]{10}") ? 0 : number(column, MAX_PORT);
+        }
+
+        CheckTarget target(Column address, Column port) {
+            IpAddress ip = IpAddress.parse(text(address));
+            return new CheckTarget(ip == null ? null : new EndpointSpec.Inet(ip, 0), port(port));
         }
 
         int number(Column column, int most) {

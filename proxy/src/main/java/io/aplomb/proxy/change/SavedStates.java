@@ -8,14 +8,19 @@ import io.aplomb.model.proxy.RefusedChangeException;
 import io.aplomb.model.proxy.RuntimeParser;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.model.proxy.ServerName;
+import io.aplomb.proxy.health.ServerHealth;
+import io.aplomb.proxy.runtime.AgentTarget;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +33,9 @@ public final class SavedStates {
     private static final Logger LOG = LoggerFactory.getLogger(SavedStates.class);
 
     private final IdentityHashMap<Server, SavedServer> byLine = new IdentityHashMap<>();
+
+    /** Lines that a reload gives other addresses or ports: what they say stands. */
+    private final Set<Server> edited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private SavedStates() {}
 
@@ -53,6 +61,7 @@ public final class SavedStates {
             List<BackendRuntime> former =
                     running.stream().filter(each -> each.name().equals(proxy.name())).toList();
             states.take(proxy.name(), part, parse(proxy.name(), StateText.of(former, nowMs)));
+            former.forEach(backend -> states.findEdited(part, backend));
         }
         return states;
     }
@@ -64,6 +73,20 @@ public final class SavedStates {
                 byLine.put(server, saved);
             }
         }
+    }
+
+    private void findEdited(BackendPart part, BackendRuntime former) {
+        for (Server server : part.servers()) {
+            ServerRuntime before = former.server(server.name());
+            if (before != null && !targets(before.config()).equals(targets(server))) {
+                edited.add(server);
+            }
+        }
+    }
+
+    private static List<@Nullable Object> targets(Server line) {
+        return Arrays.asList(
+                line.endpoint(), line.check().address(), line.check().port(), line.check().agent());
     }
 
     private static Map<String, SavedServer> ofFile(RuntimeParser parser, String path) {
@@ -120,10 +143,28 @@ public final class SavedStates {
                     continue;
                 }
                 var _ = backend.change(server, health -> health.restore(saved.health(), nowMs));
-                if (saved.renamed() && server.hostName() != null) {
+                if (!edited.contains(server.config())) {
+                    restoreTargets(server, saved);
+                }
+                if (saved.renamed() && server.config().naming() != null) {
                     server.hostName(saved.hostName());
                 }
             }
+        }
+    }
+
+    private static void restoreTargets(ServerRuntime server, SavedServer saved) {
+        if (server.endpoint() instanceof EndpointSpec.Inet(var address, int port)
+                && port != 0
+                && saved.port() != 0) {
+            server.moveTo(new EndpointSpec.Inet(address, saved.port()));
+        }
+        if (server.backendRuntime().read(server, ServerHealth::check).enabled()) {
+            server.checkAt(saved.check().over(server.checkTarget()));
+        }
+        if (server.backendRuntime().read(server, ServerHealth::agent).enabled()) {
+            AgentTarget agent = server.agentTarget();
+            server.askAgentAt(agent.at(saved.agent().over(agent.place())));
         }
     }
 }

@@ -100,6 +100,10 @@ public final class ServerChanges {
                 throw new RefusedChangeException("No such server.");
             }
             checkUnreferenced(server);
+            ServerName naming = server.config().naming();
+            if (!server.isDynamic() && naming != null && naming.resolvers() != null) {
+                throw referenced();
+            }
             if (!server.inMaintenance()) {
                 throw new RefusedChangeException(
                         "Only servers in maintenance mode can be deleted.");
@@ -184,9 +188,13 @@ public final class ServerChanges {
                 || proxies.config()
                         .parser()
                         .isReferenced(server.backendRuntime().name(), server.name())) {
-            throw new RefusedChangeException(
-                    "This server cannot be removed at runtime due to other configuration elements pointing to it.");
+            throw referenced();
         }
+    }
+
+    private static RefusedChangeException referenced() {
+        return new RefusedChangeException(
+                "This server cannot be removed at runtime due to other configuration elements pointing to it.");
     }
 
     Prepared prepare(BackendRuntime backend, Server line) throws RefusedChangeException {
@@ -203,7 +211,10 @@ public final class ServerChanges {
         }
         prepareTls(line.anyTls(), line.position());
         return new Prepared(
-                line, line.naming() == null ? line.endpoint() : around.firstAddress(line));
+                line,
+                line.endpoint() instanceof EndpointSpec.Host
+                        ? around.firstAddress(line)
+                        : line.endpoint());
     }
 
     private void prepareTls(@Nullable TlsClient settings, SourcePosition position)
@@ -220,6 +231,10 @@ public final class ServerChanges {
         int slash = track.indexOf('/');
         String backendName = slash < 0 ? backend.name() : track.substring(0, slash);
         String name = track.substring(slash + 1);
+        if (proxies.backend(backendName) == null) {
+            throw new RefusedChangeException(
+                    "unable to find required proxy '%s' for tracking.\n".formatted(backendName));
+        }
         ServerRuntime leader = proxies.server(backendName, name);
         if (leader == null) {
             throw new RefusedChangeException(
@@ -249,8 +264,7 @@ public final class ServerChanges {
         }
         if (byCommand) {
             server.markDynamic();
-            var _ = backend.change(server, health -> health.enableCheck(false));
-            var _ = backend.change(server, health -> health.enableAgent(false));
+            var _ = backend.change(server, ServerHealth::beginAsAdded);
         }
         checks.add(server, tls::checking);
         tls.serverAdded(server.config().anyTls());

@@ -37,7 +37,7 @@ public final class StateText {
     /** Forced, inherited, or for want of an address. */
     static final int ANY_MAINT = 0x23;
 
-    /** By {@code set server fqdn}. */
+    /** By {@code set server fqdn} or an SRV record. */
     static final int RENAMED = 0x40;
 
     private StateText() {}
@@ -67,7 +67,7 @@ public final class StateText {
                                 backend.name(),
                                 server.id(),
                                 server.name(),
-                                Objects.toString(server.address(), "-"),
+                                address(server, health),
                                 operation(health),
                                 administration(server, health),
                                 server.userWeight(),
@@ -76,14 +76,19 @@ public final class StateText {
                                 check.last().status().number(),
                                 check.resultNumber(),
                                 check.health(),
-                                check.stateBits(),
+                                check.stateBits()
+                                        | (isPausedForGood(server) ? CheckFigures.PAUSED : 0),
                                 agent.stateBits(),
                                 bit(backend.config().idForced()),
                                 bit(config.idForced()),
-                                name(server, false),
-                                server.port(),
+                                Objects.toString(server.serviceHost(), name(server, false)),
+                                server.usesClientPort()
+                                        ? Integer.toUnsignedLong(server.portOffset())
+                                        : server.port(),
                                 name(server, true),
-                                bit(server.tls() != null),
+                                config.saysNoTls() && !server.tlsSwitched()
+                                        ? -1
+                                        : bit(server.tls() != null),
                                 checkAt.port(),
                                 address(checkAt.address()),
                                 address(agentAt.address()),
@@ -99,8 +104,23 @@ public final class StateText {
         return name == null || ServerName.isService(name) != service ? "-" : name;
     }
 
+    /** HAProxy marks the check of a {@code disabled} server even where there is none to go on. */
+    private static boolean isPausedForGood(ServerRuntime server) {
+        return server.config().disabled()
+                && !server.isDynamic()
+                && !server.config().check().enabled();
+    }
+
     private static int bit(boolean set) {
         return set ? 1 : 0;
+    }
+
+    /** One whose name leads nowhere has none, so that no restart sends requests to its last. */
+    private static String address(ServerRuntime server, ServerHealth health) {
+        return server.endpoint() instanceof EndpointSpec.Inet(IpAddress ip, int _)
+                        && !health.admin().contains(AdminMode.RESOLUTION_MAINT)
+                ? Objects.toString(ip, "0.0.0.0")
+                : "-";
     }
 
     private static String address(@Nullable EndpointSpec endpoint) {
@@ -128,7 +148,9 @@ public final class StateText {
     private static int administration(ServerRuntime server, ServerHealth health) {
         int bits = server.config().disabled() && !server.isDynamic() ? CONFIGURED_MAINT : 0;
         ServerName naming = server.config().naming();
-        if (naming != null && !naming.name().equals(server.hostName())) {
+        if (server.serviceHost() != null
+                || (naming != null
+                        && !naming.name().equals(Objects.toString(server.hostName(), "")))) {
             bits |= RENAMED;
         }
         for (AdminMode mode : health.admin()) {

@@ -1,6 +1,6 @@
 package io.aplomb.proxy.check;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.ConnectOptions;
@@ -51,9 +51,9 @@ record AgentCheck(
         try (CheckConnection connection =
                 CheckConnection.open(
                         target, route, CheckConnection.Ending.RESET, connectTimeoutMs, dialer)) {
-            connection.deadlineIn(answerTimeoutMs);
+            connection.allow(answerTimeoutMs);
             if (send != null && !send.isEmpty()) {
-                connection.send(send.getBytes(UTF_8));
+                connection.send(send.getBytes(ISO_8859_1));
             }
             return read(connection, startNs);
         } catch (CheckFailure failure) {
@@ -73,7 +73,7 @@ record AgentCheck(
                 int end = endOfLine(buffer, length, length + read);
                 if (end >= 0) {
                     return new AgentAnswer.Line(
-                            new String(buffer, 0, end, UTF_8), elapsedMs(startNs));
+                            new String(buffer, 0, end, ISO_8859_1), elapsedMs(startNs));
                 }
                 length += read;
             }

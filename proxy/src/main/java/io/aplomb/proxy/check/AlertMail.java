@@ -76,7 +76,7 @@ record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
     }
 
     private static void exchange(List<CheckStep> steps, String command, int code) {
-        byte[] octets = (command + "\r\n").getBytes(StandardCharsets.UTF_8);
+        byte[] octets = (command + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
         steps.add(new CheckStep.Send(null, Bytes.of(octets)));
         answer(steps, code);
     }

@@ -12,7 +12,9 @@ import io.aplomb.proxy.net.Outbound;
 import io.aplomb.proxy.stream.StreamConnection;
 import io.aplomb.proxy.tls.CheckTls;
 import io.aplomb.proxy.tls.TlsFailure;
+import io.aplomb.proxy.tls.TlsSessionFacts;
 import java.io.EOFException;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -23,14 +25,15 @@ import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection of one check. Every wait ends at the deadline set last; failures come out as the
- * layer that failed. Confined to the check's thread.
+ * The connection of one check. Its waits together end at the timeout set last; failures come out as
+ * the layer that failed. Confined to the check's thread.
  */
 final class CheckConnection implements AutoCloseable {
 
@@ -41,7 +44,11 @@ final class CheckConnection implements AutoCloseable {
     private final StreamConnection facts = new StreamConnection();
     private @Nullable InputStream in;
     private @Nullable OutputStream out;
-    private long deadlineNs;
+
+    /**
+     * Only waiting for the server uses it up: our own work, slow after a start, is not its fault.
+     */
+    private long leftNs;
 
     /** How a connection is ended. */
     enum Ending {
@@ -81,8 +88,25 @@ final class CheckConnection implements AutoCloseable {
             throw new CheckFailure(CheckStatus.L4_TIMEOUT, "");
         } catch (IOException e) {
             connection.close();
-            throw new CheckFailure(CheckStatus.L4_CONNECTION, words(e));
+            throw notConnected(target, e);
         }
+    }
+
+    /**
+     * HAProxy tells a refusal from what fails before a packet is sent, and from a proxy's refusal.
+     */
+    private static CheckFailure notConnected(EndpointSpec target, IOException failure) {
+        String words =
+                failure.getCause() instanceof FileNotFoundException
+                        ? "No such file or directory"
+                        : words(failure);
+        String general = "General socket error (" + words + ")";
+        if (target instanceof EndpointSpec.Unix || target instanceof EndpointSpec.AbstractUnix) {
+            return new CheckFailure(CheckStatus.SOCKET_ERROR, general);
+        }
+        return new CheckFailure(
+                words.startsWith("SOCKS4") ? CheckStatus.SOCKET_ERROR : CheckStatus.L4_CONNECTION,
+                words.equals("Network is unreachable") ? general : words);
     }
 
     private void connect(long timeoutMs, BlockingDialer dialer) throws IOException {
@@ -152,9 +176,9 @@ final class CheckConnection implements AutoCloseable {
         return socket instanceof SSLSocket tls && "h2".equals(tls.getApplicationProtocol());
     }
 
-    /** Bounds everything from now on. */
-    void deadlineIn(long timeoutMs) {
-        deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
+    /** Bounds the waits from now on. */
+    void allow(long timeoutMs) {
+        leftNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
     /**
@@ -173,22 +197,18 @@ final class CheckConnection implements AutoCloseable {
             parameters.setApplicationProtocols(alpn.toArray(String[]::new));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
+            facts.tls(TlsSessionFacts.of(tls));
         } catch (SocketTimeoutException e) {
             throw new CheckFailure(CheckStatus.L6_TIMEOUT, "");
         } catch (IOException e) {
-            throw new CheckFailure(CheckStatus.L6_RESPONSE, handshakeWords(e));
+            throw new CheckFailure(CheckStatus.L6_RESPONSE, TlsFailure.of(e).text());
         }
-    }
-
-    /** HAProxy's words. */
-    private static String handshakeWords(IOException failure) {
-        return TlsFailure.of(failure).text();
     }
 
     /**
      * Sends all of it.
      *
-     * @throws CheckFailure SOCKERR
+     * @throws CheckFailure SOCKERR or L7TOUT
      */
     void send(byte[] data) throws CheckFailure {
         try {
@@ -196,6 +216,8 @@ final class CheckConnection implements AutoCloseable {
             OutputStream plain = Check.present(out, "open connection");
             plain.write(data);
             plain.flush();
+        } catch (SocketTimeoutException late) {
+            throw new CheckFailure(CheckStatus.L7_TIMEOUT, "");
         } catch (IOException e) {
             throw new CheckFailure(CheckStatus.SOCKET_ERROR, words(e));
         }
@@ -210,11 +232,16 @@ final class CheckConnection implements AutoCloseable {
     int read(byte[] into, int offset) throws IOException {
 
         Check.present(socket, "open connection").setSoTimeout(remainingMs());
-        return Check.present(in, "open connection").read(into, offset, into.length - offset);
+        long startNs = System.nanoTime();
+        try {
+            return Check.present(in, "open connection").read(into, offset, into.length - offset);
+        } finally {
+            leftNs -= System.nanoTime() - startNs;
+        }
     }
 
     private int remainingMs() throws SocketTimeoutException {
-        long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
+        long leftMs = TimeUnit.NANOSECONDS.toMillis(leftNs);
         if (leftMs <= 0) {
             throw new SocketTimeoutException("deadline passed");
         }
@@ -248,6 +275,9 @@ final class CheckConnection implements AutoCloseable {
 
     /** The system's words: "Connection refused", "Connection reset by peer". */
     static String words(IOException e) {
+        if (e instanceof SSLException) {
+            return "SSL fatal error";
+        }
         if (e instanceof EOFException || e.getMessage() == null) {
             return "Connection closed";
         }

@@ -48,7 +48,7 @@ record CheckPlan(
         ServerCheck settings = server.config().check();
         HealthCheck check = server.backendRuntime().part().check();
         CheckTarget at = server.checkTarget();
-        CheckTimes times = CheckTimes.of(server, settings.interMs());
+        CheckTimes times = CheckTimes.of(server);
         return new CheckPlan(
                 place(server, at.address(), at.port()),
                 server.config().connect(),

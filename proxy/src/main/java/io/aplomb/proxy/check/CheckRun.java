@@ -153,7 +153,7 @@ final class CheckRun {
                         dialer);
         connection = opened;
         context.connected(opened.facts());
-        opened.deadlineIn(plan.answerTimeoutMs());
+        opened.allow(plan.answerTimeoutMs());
         if (sendProxy) {
             boolean neverLocal =
                     context.proxies().config().global().tuning().checks().neverSendLocal();

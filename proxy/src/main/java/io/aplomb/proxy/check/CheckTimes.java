@@ -1,6 +1,7 @@
 package io.aplomb.proxy.check;
 
 import io.aplomb.model.proxy.Timeouts;
+import io.aplomb.proxy.health.ServerHealth;
 import io.aplomb.proxy.runtime.ServerRuntime;
 
 /**
@@ -9,6 +10,24 @@ import io.aplomb.proxy.runtime.ServerRuntime;
  * check}; without, all of it the interval.
  */
 record CheckTimes(long connectMs, long answerMs) {
+
+    /**
+     * One failure of the first check takes a server out, and it runs while all our code is still
+     * being loaded.
+     */
+    private static final long FIRST_CHECK_MS = 1_000;
+
+    /** Of a health check. */
+    static CheckTimes of(ServerRuntime server) {
+        long interMs = server.config().check().interMs();
+        boolean first =
+                !server.backendRuntime()
+                        .read(server, ServerHealth::check)
+                        .last()
+                        .status()
+                        .isResult();
+        return of(server, first ? Math.max(interMs, FIRST_CHECK_MS) : interMs);
+    }
 
     static CheckTimes of(ServerRuntime server, long interMs) {
         Timeouts timeouts = server.backendRuntime().config().timeouts();

@@ -60,7 +60,7 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     /**
-     * Begins to check; the first checks are spread over the shortest interval, as HAProxy's are.
+     * Begins to check; the first checks are spread over their intervals, as HAProxy's are.
      *
      * @param tls what checks of a server that speak TLS do it with
      */
@@ -84,12 +84,35 @@ public final class HealthChecks implements AutoCloseable {
      * @return whether anything changed
      */
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
+        HealthOutcome outcome = applyAndLog(server, event);
+        propagate(server, outcome);
+        return outcome.changed() || !outcome.lines().isEmpty();
+    }
+
+    /**
+     * The same from an event loop: the next request finds the new state, and what may wait follows.
+     */
+    void observed(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
+        HealthOutcome outcome = applyAndLog(server, event);
+        if (outcome.changed()) {
+            Thread.ofVirtual()
+                    .name("observe " + server.name())
+                    .start(() -> propagate(server, outcome));
+        }
+    }
+
+    private HealthOutcome applyAndLog(
+            ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
         HealthOutcome outcome = server.backendRuntime().change(server, event);
-        events.look(server);
         for (HealthOutcome.Line line : outcome.lines()) {
             events.log(server, line);
             post.tell(server, line);
         }
+        return outcome;
+    }
+
+    private void propagate(ServerRuntime server, HealthOutcome outcome) {
+        events.look(server);
         if (outcome.shutdownSessions()) {
             events.shutdownSessions(server);
         }
@@ -104,7 +127,6 @@ public final class HealthChecks implements AutoCloseable {
         for (ServerRuntime follower : followers.getOrDefault(server, List.of())) {
             follow(follower, server);
         }
-        return outcome.changed() || !outcome.lines().isEmpty();
     }
 
     /** Begins to check a server that came at run time, or has it follow the one it tracks. */
@@ -114,7 +136,7 @@ public final class HealthChecks implements AutoCloseable {
         }
         ServerRuntime leader = tracked(server);
         if (leader != null) {
-            followers.computeIfAbsent(leader, _ -> new CopyOnWriteArrayList<>()).add(server);
+            followers.computeIfAbsent(leader, _ -> new CopyOnWriteArrayList<>()).addFirst(server);
             follow(server, leader);
         }
         List<Planned> planned = new ArrayList<>();
@@ -201,7 +223,7 @@ public final class HealthChecks implements AutoCloseable {
                 if (tracked != null) {
                     followers
                             .computeIfAbsent(tracked, _ -> new CopyOnWriteArrayList<>())
-                            .add(server);
+                            .addFirst(server);
                 }
             }
         }
@@ -246,10 +268,12 @@ public final class HealthChecks implements AutoCloseable {
                 warmUp(server); // one that was warming up before a reload or restart goes on
             }
         }
-        long shortestMs = planned.stream().mapToLong(Planned::interMs).min().orElse(0);
+
         long limitMs = proxies.config().global().tuning().checks().maxSpreadMs();
-        long spreadMs = limitMs > 0 ? Math.min(limitMs, shortestMs) : shortestMs;
+
         for (int i = 0; i < planned.size(); i++) {
+            long interMs = planned.get(i).interMs();
+            long spreadMs = limitMs > 0 ? Math.min(limitMs, interMs) : interMs;
             planned.get(i).start().accept(spreadMs * i / planned.size());
         }
     }

@@ -9,7 +9,7 @@ public interface HealthEvents {
     /** A server was checked, or something else happened to it that may have changed it. */
     void look(ServerRuntime server);
 
-    /** A line for the logs of the server's backend. */
+    /** A line for the logs of the server's backend; this one on event loops too. */
     void log(ServerRuntime server, HealthOutcome.Line line);
 
     /** Closes the sessions now on this server. */

@@ -80,6 +80,18 @@ final class HttpConversation implements Conversation {
     public void send(CheckStep step) throws CheckFailure {
         CheckStep.HttpSend send = (CheckStep.HttpSend) step;
         byte[] content = Octets.of(send.body() == null ? "" : send.body().render(context));
+        HttpHead request;
+        try {
+            request = requestHead(send, content);
+        } catch (IllegalArgumentException malformed) {
+            throw new CheckFailure(CheckStatus.L7_RESPONSE, String.valueOf(malformed.getMessage()));
+        }
+        method = request.methodToken();
+        answered = false;
+        connection.send(talk.request(request, content));
+    }
+
+    private HttpHead requestHead(CheckStep.HttpSend send, byte[] content) {
         HttpHead request = new HttpHead(LIMITS);
         String uri = send.uri().render(context);
         request.startRequest(
@@ -101,9 +113,7 @@ final class HttpConversation implements Conversation {
         if (content.length > 0 || !WITHOUT_BODY.contains(send.method())) {
             request.add("content-length", Integer.toString(content.length));
         }
-        method = request.methodToken();
-        answered = false;
-        connection.send(talk.request(request, content));
+        return request;
     }
 
     @Override

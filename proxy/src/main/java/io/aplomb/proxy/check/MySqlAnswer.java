@@ -65,6 +65,6 @@ record MySqlAnswer(byte[] octets, int length) {
     }
 
     private String text(int start, int end) {
-        return new String(octets, start, end - start, StandardCharsets.UTF_8);
+        return new String(octets, start, end - start, StandardCharsets.ISO_8859_1);
     }
 }

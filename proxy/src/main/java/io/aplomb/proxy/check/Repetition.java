@@ -1,6 +1,7 @@
 package io.aplomb.proxy.check;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ final class Repetition implements AutoCloseable {
     private final LongSupplier delayMs;
     private volatile @Nullable Thread thread;
     private volatile boolean closed;
-    private volatile long wokenAtNs;
+    private final AtomicLong dueNs = new AtomicLong();
 
     /**
      * @param delayMs asked after each time, until the next
@@ -30,10 +31,11 @@ final class Repetition implements AutoCloseable {
         return closed;
     }
 
-    /** The next time comes now. Any thread. */
-    void soon() {
+    /** A pause under way ends after this time at the latest. Any thread. */
+    void within(long limitMs) {
         Thread waiting = thread;
-        wokenAtNs = System.nanoTime();
+        long latestNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
+        dueNs.updateAndGet(due -> due - latestNs < 0 ? due : latestNs);
         if (waiting != null) {
             LockSupport.unpark(waiting);
         }
@@ -57,15 +59,9 @@ final class Repetition implements AutoCloseable {
     }
 
     private void pause(long pauseMs) {
-        long startNs = System.nanoTime();
-        long endNs = startNs + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-        long leftNs = pauseMs > 0 ? endNs - startNs : 0;
-        while (leftNs > 0 && !closed && wokenAtNs - startNs < 0) {
-            LockSupport.parkNanos(leftNs);
-            if (Thread.interrupted()) {
-                return;
-            }
-            leftNs = endNs - System.nanoTime();
+        dueNs.set(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs));
+        while (!closed && dueNs.get() - System.nanoTime() > 0) {
+            LockSupport.parkNanos(dueNs.get() - System.nanoTime());
         }
     }
 }

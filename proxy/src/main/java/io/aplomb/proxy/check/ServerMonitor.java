@@ -13,7 +13,6 @@ import io.aplomb.proxy.runtime.TrafficObserver;
 import io.aplomb.proxy.tls.CheckTls;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,7 +80,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
         try {
             HealthCheck.Program program = backend.part().check().program();
             if (program != null) {
-                long timeoutMs = CheckTimes.of(server, settings.interMs()).connectMs();
+                long timeoutMs = CheckTimes.of(server).connectMs();
                 ProcessLimits limits = checks.proxies().config().global().process().limits();
                 return new ProgramCheck(program, server, timeoutMs, limits.allowsSetuid()).run();
             }
@@ -100,7 +99,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
         }
     }
 
-    // Live traffic: event loops call these, so what may take the lock goes to a thread of its own.
+    // Live traffic: event loops call these.
 
     @Override
     public void connected() {
@@ -147,15 +146,15 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
     }
 
     private void failed(String cause) {
-        Function<ServerHealth, List<HealthEffect>> event =
-                health -> health.trafficFailed(cause, checks.nowMs());
-        Thread.ofVirtual()
-                .start(
-                        () -> {
-                            checks.change(server, event);
-                            if (settings.fastInterMs() > 0) {
-                                repetition.soon();
-                            }
-                        });
+        checks.observed(
+                server,
+                health -> {
+                    long reached = health.errorLimitsReached();
+                    List<HealthEffect> effects = health.trafficFailed(cause, checks.nowMs());
+                    if (health.errorLimitsReached() > reached && settings.fastInterMs() > 0) {
+                        repetition.within(settings.fastInterMs());
+                    }
+                    return effects;
+                });
     }
 }

@@ -15,13 +15,15 @@ sealed interface Answer {
     /** None, and why. */
     record Failure(Problem problem) implements Answer {}
 
-    /** Why there is no record; each has its own {@code hold}. */
+    /** Why there is no record, on which its {@code hold} depends. */
     enum Problem {
         /** There is no such name. */
         ABSENT,
         REFUSED,
         TIMEOUT,
-        /** The name has no such record, or the name server failed. */
+        /** The name has no such record. */
+        EMPTY,
+        /** The name server failed. */
         OTHER
     }
 }

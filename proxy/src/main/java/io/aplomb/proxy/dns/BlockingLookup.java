@@ -24,10 +24,14 @@ public final class BlockingLookup {
                         1, new DefaultThreadFactory("lookup", true), NioIoHandler.newFactory());
         EventLoop loop = group.next();
         List<IpAddress> addresses = new ArrayList<>();
-        try (Inquirer inquirer = new Inquirer(section, loop)) {
+        try (Inquirer inquirer = new Inquirer(section, NameServerFigures.of(section), loop)) {
             for (Question.Type type : List.of(Question.Type.A, Question.Type.AAAA)) {
                 CompletableFuture<Answer> answer = new CompletableFuture<>();
-                loop.execute(() -> inquirer.ask(new Question(host, type), answer::complete));
+                loop.execute(
+                        () ->
+                                inquirer.ask(
+                                        new Question(host, type),
+                                        (heard, _) -> answer.complete(heard)));
                 if (!section.nameServers().isEmpty()
                         && answer.join() instanceof Answer.Records(List<Found> records)) {
                     records.forEach(found -> addresses.add(((Found.Address) found).address()));

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.dns;
 
 import io.aplomb.base.net.IpAddress;
+import java.util.List;
 
 /** What one record says. */
 sealed interface Found {
@@ -20,8 +21,14 @@ sealed interface Found {
      * Of an SRV record.
      *
      * @param weight 0 to 65535
+     * @param additional the addresses of its target that came with it
      */
-    record Service(String target, int port, int weight) implements Found {
+    record Service(String target, int port, int weight, List<IpAddress> additional)
+            implements Found {
+        public Service {
+            additional = List.copyOf(additional);
+        }
+
         @Override
         public Object identity() {
             return target + ":" + port;

@@ -70,7 +70,7 @@ final class HeldRecords {
             case ABSENT -> hold.absentMs();
             case REFUSED -> hold.refusedMs();
             case TIMEOUT -> hold.timeoutMs();
-            case OTHER -> hold.otherMs();
+            case EMPTY, OTHER -> hold.otherMs();
         };
     }
 }

@@ -33,13 +33,7 @@ final class HostLookups {
                 }
             };
 
-    private record Wanted(String host, boolean v4First) {
-        List<Question.Type> families() {
-            return v4First
-                    ? List.of(Question.Type.A, Question.Type.AAAA)
-                    : List.of(Question.Type.AAAA, Question.Type.A);
-        }
-    }
+    private record Wanted(String host, boolean v4First) {}
 
     private record Known(IpAddress address, long untilMs) {}
 
@@ -63,7 +57,7 @@ final class HostLookups {
             return;
         }
         waiting.put(wanted, new ArrayList<>(List.of(then)));
-        ask(wanted, wanted.families());
+        ask(wanted, Question.Type.families(v4First));
     }
 
     /** Those who still wait hear that there is no address. */
@@ -80,7 +74,7 @@ final class HostLookups {
         List<Question.Type> others = families.subList(1, families.size());
         inquirer.ask(
                 question,
-                answer -> {
+                (answer, _) -> {
                     IpAddress address = addressIn(answer);
                     if (address == null) {
                         ask(wanted, others);

@@ -18,7 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Asks the name servers of one section, all at once: the first good answer counts, and otherwise
@@ -31,10 +31,10 @@ final class Inquirer implements AutoCloseable {
     private final DnsNameResolver netty;
     private final EventLoop loop;
 
-    Inquirer(Resolvers section, EventLoop loop) {
+    Inquirer(Resolvers section, List<NameServerFigures> servers, EventLoop loop) {
         this.section = section;
         this.loop = loop;
-        this.servers = section.nameServers().stream().map(NameServerFigures::new).toList();
+        this.servers = servers;
         this.netty =
                 new DnsNameResolverBuilder(loop)
                         .datagramChannelType(NioDatagramChannel.class)
@@ -48,8 +48,8 @@ final class Inquirer implements AutoCloseable {
         return servers;
     }
 
-    /** The answer comes later, on the event loop; without name servers never. */
-    void ask(Question question, Consumer<Answer> then) {
+    /** The answer and who gave it come later, on the event loop; without name servers never. */
+    void ask(Question question, BiConsumer<Answer, NameServerFigures> then) {
         if (servers.isEmpty()) {
             return;
         }
@@ -57,7 +57,7 @@ final class Inquirer implements AutoCloseable {
             new Inquiry(question, then).send();
         } catch (IllegalArgumentException noHostName) {
             // Clients and SRV records can name anything.
-            loop.execute(() -> then.accept(new Answer.Failure(Problem.OTHER)));
+            loop.execute(() -> then.accept(new Answer.Failure(Problem.OTHER), servers.getFirst()));
         }
     }
 
@@ -70,12 +70,12 @@ final class Inquirer implements AutoCloseable {
     private final class Inquiry {
 
         private final Question question;
-        private final Consumer<Answer> then;
+        private final BiConsumer<Answer, NameServerFigures> then;
         private int triesLeft = section.tries();
         private int open;
         private boolean answered;
 
-        Inquiry(Question question, Consumer<Answer> then) {
+        Inquiry(Question question, BiConsumer<Answer, NameServerFigures> then) {
             this.question = question;
             this.then = then;
         }
@@ -115,7 +115,7 @@ final class Inquirer implements AutoCloseable {
                 }
             }
             answered = true;
-            then.accept(answer);
+            then.accept(answer, server);
         }
 
         private Answer answerOf(
@@ -154,6 +154,7 @@ final class Inquirer implements AutoCloseable {
                         case ABSENT -> Tally.NX;
                         case REFUSED -> Tally.REFUSED;
                         case TIMEOUT -> Tally.TIMEOUT;
+                        case EMPTY -> Tally.ANY_ERR;
                         case OTHER -> Tally.OTHER;
                     };
         };

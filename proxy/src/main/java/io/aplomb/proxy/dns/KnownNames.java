@@ -1,5 +1,6 @@
 package io.aplomb.proxy.dns;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.proxy.Resolvers.Hold;
 import io.aplomb.model.proxy.ServerName;
 import java.util.Comparator;
@@ -8,52 +9,58 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What is known of names: from answers and the time to the places of servers. It says what to ask;
- * the targets of SRV records are asked for like names of the configuration.
+ * What is known of names: from answers and the time to the places of servers. It says what to ask:
+ * for the preferred family of a host, and for the other while that fails (manual 5.3.1). The
+ * targets of SRV records are asked for likewise, unless their addresses came along.
  */
 final class KnownNames {
-
-    /** Of a place whose weight no record says. */
-    static final int OWN_WEIGHT = -1;
-
-    private static final int WEIGHT_STEP = 256;
-
     private final Hold hold;
-    private final Set<String> wanted = new LinkedHashSet<>();
+    private final Set<Wanted> wanted = new LinkedHashSet<>();
     private final Map<Question, HeldRecords> held = new HashMap<>();
+
+    private record Wanted(String name, Liking liking) {}
 
     KnownNames(Hold hold) {
         this.hold = hold;
     }
 
     /** A name of the configuration. */
-    void want(String name) {
-        wanted.add(name);
+    void want(String name, Liking liking) {
+        wanted.add(new Wanted(name, liking));
     }
 
     /** All that is to be asked, again and again. */
     Set<Question> questions(long nowMs) {
         Set<Question> all = new LinkedHashSet<>();
-        for (String name : wanted) {
-            if (ServerName.isService(name)) {
-                all.add(new Question(name, Question.Type.SRV));
-                services(name, nowMs).forEach(each -> all.addAll(ofHost(each.target())));
-            } else {
-                all.addAll(ofHost(name));
-            }
+        for (Wanted each : wanted) {
+            all.addAll(questions(each.name(), each.liking()));
+            services(each.name(), nowMs).stream()
+                    .filter(service -> service.additional().isEmpty())
+                    .forEach(service -> all.addAll(ofHost(service.target(), each.liking())));
         }
         held.keySet().retainAll(all);
         all.forEach(each -> held.computeIfAbsent(each, _ -> new HeldRecords(hold, nowMs)));
         return all;
     }
 
-    private static List<Question> ofHost(String name) {
-        return List.of(new Question(name, Question.Type.A), new Question(name, Question.Type.AAAA));
+    private List<Question> questions(String name, Liking liking) {
+        return ServerName.isService(name)
+                ? List.of(new Question(name, Question.Type.SRV))
+                : ofHost(name, liking);
+    }
+
+    private List<Question> ofHost(String name, Liking liking) {
+        List<Question> both =
+                Question.Type.families(liking.v4()).stream()
+                        .map(type -> new Question(name, type))
+                        .toList();
+        return problem(both.getFirst()).isPresent() ? both : both.subList(0, 1);
     }
 
     /** An answer that nobody waits for any more changes nothing. */
@@ -65,85 +72,85 @@ final class KnownNames {
     }
 
     /**
-     * Where the servers of a name can be, with the weight each place gives them.
+     * Where the servers of a name can be, with the record that leads to each place.
      *
      * @return nothing while it is not known whether there are any; none once the name is lost
      */
-    Optional<Map<Spot, Integer>> places(String name, Liking liking, long nowMs) {
-        Map<Spot, Integer> places =
-                ServerName.isService(name)
-                        ? ofServices(services(name, nowMs), liking, nowMs)
-                        : ofAddresses(name, nowMs);
-        return places.isEmpty() && !isLost(name, nowMs) ? Optional.empty() : Optional.of(places);
+    Optional<Map<Spot, Found>> places(String name, Liking liking, long nowMs) {
+        Map<Spot, Found> places = new LinkedHashMap<>();
+        for (Found found : found(questions(name, liking), nowMs)) {
+            switch (found) {
+                case Found.Address(IpAddress address) -> places.put(new Spot(address, 0), found);
+                case Found.Service service ->
+                        best(service, liking, nowMs)
+                                .ifPresent(
+                                        address ->
+                                                places.put(
+                                                        new Spot(address, service.port()), found));
+            }
+        }
+        boolean unknown =
+                places.isEmpty() ? !isLost(name, liking, nowMs) : awaitsTarget(name, liking, nowMs);
+        return unknown ? Optional.empty() : Optional.of(places);
     }
 
     /** Why a name without places is lost; nothing for one that has some. */
-    Optional<Answer.Problem> problem(String name, long nowMs) {
-        List<Question> decisive =
-                ServerName.isService(name)
-                        ? List.of(new Question(name, Question.Type.SRV))
-                        : ofHost(name);
-        boolean lost = decisive.stream().allMatch(each -> isLost(each, nowMs));
-        return lost
-                ? Optional.ofNullable(held.get(decisive.getFirst())).flatMap(HeldRecords::problem)
-                : Optional.empty();
+    Optional<Answer.Problem> problem(String name, Liking liking, long nowMs) {
+        List<Question> decisive = questions(name, liking);
+        return areLost(decisive, nowMs) ? problem(decisive.getLast()) : Optional.empty();
     }
 
-    private Map<Spot, Integer> ofAddresses(String name, long nowMs) {
-        Map<Spot, Integer> places = new LinkedHashMap<>();
-        addresses(name, nowMs).forEach(each -> places.put(new Spot(each.address(), 0), OWN_WEIGHT));
-        return places;
+    private Optional<Answer.Problem> problem(Question question) {
+        return Optional.ofNullable(held.get(question)).flatMap(HeldRecords::problem);
     }
 
-    /** One for each service: of several addresses the best. */
-    private Map<Spot, Integer> ofServices(List<Found.Service> services, Liking liking, long nowMs) {
-        Map<Spot, Integer> places = new LinkedHashMap<>();
-        for (Found.Service service : services) {
-            addresses(service.target(), nowMs)
-                    .max(Comparator.comparingInt(each -> liking.score(each.address())))
-                    .map(best -> new Spot(best.address(), service.port()))
-                    .ifPresent(spot -> places.put(spot, weight(service)));
-        }
-        return places;
+    /**
+     * A target's addresses may cease to come along; its server stays until they have been asked
+     * for.
+     */
+    private boolean awaitsTarget(String name, Liking liking, long nowMs) {
+        return services(name, nowMs).stream()
+                .anyMatch(
+                        service ->
+                                best(service, liking, nowMs).isEmpty()
+                                        && problem(ofHost(service.target(), liking).getLast())
+                                                .isEmpty());
+    }
+
+    private Optional<IpAddress> best(Found.Service service, Liking liking, long nowMs) {
+        Stream<IpAddress> addresses =
+                service.additional().isEmpty()
+                        ? found(ofHost(service.target(), liking), nowMs).stream()
+                                .map(found -> ((Found.Address) found).address())
+                        : service.additional().stream();
+        return addresses.max(Comparator.comparingInt(liking::score));
     }
 
     /** Whether the name, or every host its services are on, has outlasted its hold. */
-    private boolean isLost(String name, long nowMs) {
-        if (!ServerName.isService(name)) {
-            return ofHost(name).stream().allMatch(each -> isLost(each, nowMs));
-        }
+    private boolean isLost(String name, Liking liking, long nowMs) {
         List<Found.Service> services = services(name, nowMs);
         return services.isEmpty()
-                ? isLost(new Question(name, Question.Type.SRV), nowMs)
-                : services.stream().allMatch(each -> isLost(each.target(), nowMs));
+                ? areLost(questions(name, liking), nowMs)
+                : services.stream().allMatch(each -> areLost(ofHost(each.target(), liking), nowMs));
     }
 
-    private boolean isLost(Question question, long nowMs) {
-        HeldRecords records = held.get(question);
-        return records != null && records.isLost(nowMs);
-    }
-
-    /** From 0..65535 to 0..256, so that only 0 becomes 0, as HAProxy does it. */
-    private static int weight(Found.Service service) {
-        return (service.weight() + WEIGHT_STEP - 1) / WEIGHT_STEP;
+    private boolean areLost(List<Question> questions, long nowMs) {
+        return questions.stream()
+                .map(held::get)
+                .allMatch(records -> records != null && records.isLost(nowMs));
     }
 
     private List<Found.Service> services(String name, long nowMs) {
-        return found(new Question(name, Question.Type.SRV), nowMs)
-                .filter(Found.Service.class::isInstance)
+        return found(List.of(new Question(name, Question.Type.SRV)), nowMs).stream()
                 .map(Found.Service.class::cast)
                 .toList();
     }
 
-    private Stream<Found.Address> addresses(String name, long nowMs) {
-        return ofHost(name).stream()
-                .flatMap(question -> found(question, nowMs))
-                .filter(Found.Address.class::isInstance)
-                .map(Found.Address.class::cast);
-    }
-
-    private Stream<Found> found(Question question, long nowMs) {
-        HeldRecords records = held.get(question);
-        return records == null ? Stream.of() : records.at(nowMs).stream();
+    private List<Found> found(List<Question> questions, long nowMs) {
+        return questions.stream()
+                .map(held::get)
+                .filter(Objects::nonNull)
+                .flatMap(records -> records.at(nowMs).stream())
+                .toList();
     }
 }

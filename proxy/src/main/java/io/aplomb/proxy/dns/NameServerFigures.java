@@ -1,6 +1,8 @@
 package io.aplomb.proxy.dns;
 
+import io.aplomb.model.proxy.Resolvers;
 import io.aplomb.model.proxy.Resolvers.NameServer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** What was sent to a name server and what came of it. Any thread. */
@@ -9,8 +11,13 @@ public final class NameServerFigures {
     private final NameServer server;
     private final AtomicLongArray counts = new AtomicLongArray(Tally.values().length);
 
-    NameServerFigures(NameServer server) {
+    private NameServerFigures(NameServer server) {
         this.server = server;
+    }
+
+    /** All at zero. */
+    static List<NameServerFigures> of(Resolvers section) {
+        return section.nameServers().stream().map(NameServerFigures::new).toList();
     }
 
     public NameServer server() {

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,13 +32,25 @@ public final class NameWatch implements AutoCloseable {
     private final @Nullable EventLoopGroup group;
     private final Map<Resolvers, SectionWatch> sections = new LinkedHashMap<>();
 
+    private final Map<Resolvers, List<NameServerFigures>> figures = new LinkedHashMap<>();
+
     /** Who shares addresses: the servers of a backend with the same name. */
     private record Family(String backend, String name, Resolvers resolvers) {}
 
-    private NameWatch(RunningProxies proxies, ServerControl control) {
+    private NameWatch(
+            RunningProxies proxies,
+            ServerControl control,
+            Map<Resolvers, List<NameServerFigures>> counted) {
         Map<Resolvers, List<ServerFamily>> families = families(proxies, control);
         RuleSections.in(proxies.config())
                 .forEach(section -> families.computeIfAbsent(section, _ -> new ArrayList<>()));
+        Stream.concat(proxies.config().resolvers().stream(), families.keySet().stream())
+                .forEach(
+                        section ->
+                                figures.put(
+                                        section,
+                                        counted.getOrDefault(
+                                                section, NameServerFigures.of(section))));
         if (families.isEmpty()) {
             group = null;
             return;
@@ -49,13 +62,24 @@ public final class NameWatch implements AutoCloseable {
         families.forEach(
                 (section, members) ->
                         sections.put(
-                                section, new SectionWatch(section, loop, members, control::nowMs)));
+                                section,
+                                new SectionWatch(
+                                        section,
+                                        Check.present(figures.get(section), "figures"),
+                                        loop,
+                                        members,
+                                        control::nowMs)));
         sections.values().forEach(SectionWatch::start);
     }
 
-    /** Begins to ask, if any server or rule has {@code resolvers}. */
-    public static NameWatch start(RunningProxies proxies, ServerControl control) {
-        return new NameWatch(proxies, control);
+    /**
+     * Begins to ask, if any server or rule has {@code resolvers}.
+     *
+     * @param former whose counters go on, for sections that are the same
+     */
+    public static NameWatch start(
+            RunningProxies proxies, ServerControl control, @Nullable NameWatch former) {
+        return new NameWatch(proxies, control, former == null ? Map.of() : former.figures);
     }
 
     private static Map<Resolvers, List<ServerFamily>> families(
@@ -64,12 +88,9 @@ public final class NameWatch implements AutoCloseable {
         for (BackendRuntime backend : proxies.backends()) {
             for (ServerRuntime server : backend.servers()) {
                 ServerName naming = server.config().naming();
-                if (naming != null && naming.resolvers() != null) {
-                    Family family =
-                            new Family(
-                                    backend.name(),
-                                    Check.present(server.hostName(), "host name"),
-                                    naming.resolvers());
+                String name = server.hostName();
+                if (naming != null && naming.resolvers() != null && name != null) {
+                    Family family = new Family(backend.name(), name, naming.resolvers());
                     members.computeIfAbsent(family, _ -> new ArrayList<>()).add(server);
                 }
             }
@@ -100,10 +121,10 @@ public final class NameWatch implements AutoCloseable {
         }
     }
 
-    /** The sections that are in use, with their name servers. */
+    /** The sections, with their name servers. */
     public Map<String, List<NameServerFigures>> figures() {
         Map<String, List<NameServerFigures>> all = new LinkedHashMap<>();
-        sections.values().forEach(each -> all.put(each.name(), each.servers()));
+        figures.forEach((section, servers) -> all.put(section.name(), servers));
         return all;
     }
 

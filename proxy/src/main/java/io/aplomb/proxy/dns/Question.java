@@ -1,5 +1,7 @@
 package io.aplomb.proxy.dns;
 
+import java.util.List;
+
 /** What a name server is asked for. */
 record Question(String name, Type type) {
 
@@ -7,6 +9,11 @@ record Question(String name, Type type) {
     enum Type {
         A,
         AAAA,
-        SRV
+        SRV;
+
+        /** Those of addresses, the preferred one first. */
+        static List<Type> families(boolean v4First) {
+            return v4First ? List.of(A, AAAA) : List.of(AAAA, A);
+        }
     }
 }

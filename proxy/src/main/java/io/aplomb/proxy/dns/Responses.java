@@ -36,14 +36,19 @@ final class Responses {
         for (int i = 0; i < response.count(DnsSection.ANSWER); i++) {
             if (response.recordAt(DnsSection.ANSWER, i) instanceof DnsRawRecord record
                     && record.type().name().equals(wanted.name())) {
-                add(record.content().duplicate(), wanted, found);
+                add(record.content().duplicate(), wanted, response, found);
             }
         }
-        return found.isEmpty() ? new Answer.Failure(Problem.OTHER) : new Answer.Records(found);
+        if (found.isEmpty()) {
+            return new Answer.Failure(
+                    code.equals(DnsResponseCode.NOERROR) ? Problem.EMPTY : Problem.OTHER);
+        }
+        return new Answer.Records(found);
     }
 
     /** A record that cannot be read is none. */
-    private static void add(ByteBuf content, Question.Type type, List<Found> found) {
+    private static void add(
+            ByteBuf content, Question.Type type, DnsResponse response, List<Found> found) {
         int length = content.readableBytes();
         boolean whole =
                 switch (type) {
@@ -63,12 +68,35 @@ final class Responses {
         int port = content.readUnsignedShort();
         try {
             String target = DefaultDnsRecordDecoder.decodeName(content);
-            // RFC 2782: a single dot says that the service is not offered.
-            if (!target.equals(".")) {
-                found.add(new Found.Service(target, port, weight));
+            // RFC 2782: a single dot says that the service is not offered. The name goes
+            // into logs and state files, so it has to be one.
+            if (target.matches("[\\w-][\\w.-]*")) {
+                found.add(
+                        new Found.Service(
+                                target.replaceFirst("\\.$", ""),
+                                port,
+                                weight,
+                                additional(response, target)));
             }
         } catch (CorruptedFrameException unreadable) {
             // As if it were not there.
         }
+    }
+
+    /** RFC 2782 urges name servers to send the addresses of targets along. */
+    private static List<IpAddress> additional(DnsResponse response, String target) {
+        List<Found> found = new ArrayList<>();
+        for (int i = 0; i < response.count(DnsSection.ADDITIONAL); i++) {
+            if (response.recordAt(DnsSection.ADDITIONAL, i) instanceof DnsRawRecord record
+                    && record.name().equalsIgnoreCase(target)
+                    && record.type().name().matches("A|AAAA")) {
+                add(
+                        record.content().duplicate(),
+                        Question.Type.valueOf(record.type().name()),
+                        response,
+                        found);
+            }
+        }
+        return found.stream().map(each -> ((Found.Address) each).address()).toList();
     }
 }

@@ -27,23 +27,19 @@ final class SectionWatch implements AutoCloseable {
     private volatile boolean closed;
 
     SectionWatch(
-            Resolvers section, EventLoop loop, List<ServerFamily> families, LongSupplier nowMs) {
+            Resolvers section,
+            List<NameServerFigures> servers,
+            EventLoop loop,
+            List<ServerFamily> families,
+            LongSupplier nowMs) {
         this.section = section;
         this.loop = loop;
         this.families = List.copyOf(families);
         this.nowMs = nowMs;
-        this.inquirer = new Inquirer(section, loop);
+        this.inquirer = new Inquirer(section, servers, loop);
         this.names = new KnownNames(section.hold());
         this.lookups = new HostLookups(inquirer, section.hold().validMs(), nowMs);
-        families.forEach(family -> names.want(family.name()));
-    }
-
-    String name() {
-        return section.name();
-    }
-
-    List<NameServerFigures> servers() {
-        return inquirer.servers();
+        families.forEach(family -> names.want(family.name(), family.liking()));
     }
 
     /** Begins to ask for the names of servers. */
@@ -78,11 +74,11 @@ final class SectionWatch implements AutoCloseable {
 
     private void ask(Question question) {
         if (!closed && open.add(question)) {
-            inquirer.ask(question, answer -> hear(question, answer));
+            inquirer.ask(question, (answer, from) -> hear(question, answer, from));
         }
     }
 
-    private void hear(Question question, Answer answer) {
+    private void hear(Question question, Answer answer, NameServerFigures from) {
         open.remove(question);
         if (closed) {
             return;
@@ -95,7 +91,7 @@ final class SectionWatch implements AutoCloseable {
                 ask(each);
             }
         }
-        families.forEach(family -> family.follow(names, now));
+        families.forEach(family -> family.follow(names, from, now));
     }
 
     /** What is still on its way is not listened to. */

@@ -5,19 +5,23 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.ServerName;
 import io.aplomb.proxy.dns.Answer.Problem;
+import io.aplomb.proxy.health.AdminMode;
 import io.aplomb.proxy.health.HealthEffect;
 import io.aplomb.proxy.health.HealthEffect.Ending;
 import io.aplomb.proxy.health.HealthEffect.Severity;
+import io.aplomb.proxy.health.ServerHealth;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stats.ServerControl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The servers of a backend that have one name, and so divide its addresses between them. */
 final class ServerFamily {
+
+    private static final int WEIGHT_STEP = 256;
 
     private final String name;
     private final List<ServerRuntime> servers;
@@ -33,15 +37,27 @@ final class ServerFamily {
         return name;
     }
 
-    /** Moves the servers to where the name is now; those that find no place are set aside. */
-    void follow(KnownNames names, long nowMs) {
-        // The first one's likes choose between the addresses of a service's host.
-        Liking liking = Liking.of(naming(servers.getFirst()));
-        names.places(name, liking, nowMs)
-                .ifPresent(places -> seat(places, names.problem(name, nowMs)));
+    /**
+     * The first one's: it says which family is asked for, and chooses among those of a service's
+     * host.
+     */
+    Liking liking() {
+        return Liking.of(naming(servers.getFirst()));
     }
 
-    private void seat(Map<Spot, Integer> places, Optional<Problem> problem) {
+    /**
+     * Moves the servers to where the name is now; those that find no place are set aside.
+     *
+     * @param from who has just answered
+     */
+    void follow(KnownNames names, NameServerFigures from, long nowMs) {
+        String missing =
+                ServerName.isService(name) ? "entry removed from SRV record" : "No IP for server ";
+        String why = names.problem(name, liking(), nowMs).map(ServerFamily::text).orElse(missing);
+        names.places(name, liking(), nowMs).ifPresent(places -> seat(places, why, from));
+    }
+
+    private void seat(Map<Spot, Found> places, String why, NameServerFigures from) {
         List<Seating.Guest> guests = new ArrayList<>();
         for (ServerRuntime server : servers) {
             ServerName naming = naming(server);
@@ -54,12 +70,14 @@ final class ServerFamily {
             ServerRuntime server = servers.get(i);
             Spot seat = seats.get(i);
             if (seat == null) {
-                String why = problem.map(ServerFamily::text).orElse("No IP for server");
+                server.serviceHost(null);
                 control.change(server, health -> health.nameLost(why, control.nowMs()));
             } else {
-                move(server, seat);
-                weigh(server, places.getOrDefault(seat, KnownNames.OWN_WEIGHT));
-                control.change(server, health -> health.nameFound(control.nowMs()));
+                place(
+                        server,
+                        seat,
+                        places.get(seat) instanceof Found.Service service ? service : null,
+                        from);
             }
         }
     }
@@ -70,7 +88,7 @@ final class ServerFamily {
             case ABSENT -> "DNS NX status";
             case REFUSED -> "DNS refused status";
             case TIMEOUT -> "DNS timeout status";
-            case OTHER -> "unspecified DNS error";
+            case EMPTY, OTHER -> "unspecified DNS error";
         };
     }
 
@@ -85,33 +103,80 @@ final class ServerFamily {
                 : new Spot(address, naming(server).isService() ? server.port() : 0);
     }
 
-    private void move(ServerRuntime server, Spot seat) {
-        int port = seat.port() == 0 ? server.port() : seat.port();
-        EndpointSpec target = new EndpointSpec.Inet(seat.address(), port);
-        EndpointSpec before = server.endpoint();
-        if (target.equals(before)) {
-            return;
+    private void place(
+            ServerRuntime server,
+            Spot seat,
+            Found.@Nullable Service service,
+            NameServerFigures from) {
+        boolean waited =
+                server.backendRuntime()
+                        .read(server, ServerHealth::admin)
+                        .contains(AdminMode.RESOLUTION_MAINT);
+        boolean cameAlong = service != null && !service.additional().isEmpty();
+        if (waited || !seat.address().equals(server.address())) {
+            String by =
+                    server == servers.getFirst() || service != null
+                            ? Check.present(naming(server).resolvers(), "resolvers").name()
+                                    + "/"
+                                    + from.server().name()
+                            : "DNS cache";
+            from.count(Tally.UPDATE);
+            log(
+                    server,
+                    "%s changed its IP from %s to %s by %s."
+                            .formatted(
+                                    label(server),
+                                    waited ? "(none)" : server.address(),
+                                    seat.address(),
+                                    cameAlong ? "DNS additional record" : by));
         }
-        server.moveTo(target);
-        String text =
-                "%s/%s is at %s now, was at %s (its name '%s' says so)."
-                        .formatted(
-                                server.backendRuntime().name(),
-                                server.name(),
-                                target.text(),
-                                before.text(),
-                                name);
-        control.change(
-                server, _ -> List.of(new HealthEffect.Log(Severity.NOTICE, text, Ending.PLAIN)));
+        if (!seat.equals(present(server))) {
+            server.moveTo(
+                    new EndpointSpec.Inet(
+                            seat.address(), service == null ? server.port() : seat.port()));
+        }
+        if (service != null) {
+            standFor(server, service);
+        }
+        if (waited) {
+            control.change(
+                    server,
+                    health ->
+                            health.nameFound(
+                                    service == null ? name : service.target(), control.nowMs()));
+            if (!cameAlong) {
+                log(
+                        server,
+                        "Server %s administratively READY thanks to valid DNS answer."
+                                .formatted(label(server)));
+            }
+        }
     }
 
-    private void weigh(ServerRuntime server, int weight) {
-        boolean counts =
-                weight != KnownNames.OWN_WEIGHT
-                        && !naming(server).keepsWeight()
-                        && !server.backendRuntime().part().hasFixedWeights();
-        if (counts) {
-            control.change(server, health -> health.weigh(weight));
+    private void standFor(ServerRuntime server, Found.Service service) {
+        if (!service.target().equals(server.serviceHost())) {
+            log(
+                    server,
+                    "%s changed its FQDN from %s to %s by 'SRV record'"
+                            .formatted(
+                                    label(server),
+                                    Objects.toString(server.serviceHost(), "(null)"),
+                                    service.target()));
+            server.serviceHost(service.target());
         }
+        if (!naming(server).keepsWeight() && !server.backendRuntime().part().hasFixedWeights()) {
+            // From 0..65535 to 0..256, so that only 0 becomes 0, as HAProxy does it.
+            control.change(
+                    server, health -> health.weigh(Math.ceilDiv(service.weight(), WEIGHT_STEP)));
+        }
+    }
+
+    private static String label(ServerRuntime server) {
+        return server.backendRuntime().name() + "/" + server.name();
+    }
+
+    private void log(ServerRuntime server, String text) {
+        control.change(
+                server, _ -> List.of(new HealthEffect.Log(Severity.NOTICE, text, Ending.PLAIN)));
     }
 }

@@ -23,7 +23,7 @@ public record CheckFigures(
     private static final int IN_PROGRESS = 0x01;
     static final int CONFIGURED = 0x02;
     static final int ENABLED = 0x04;
-    private static final int PAUSED = 0x08;
+    public static final int PAUSED = 0x08;
     private static final int AGENT = 0x10;
 
     /** Whether statistics show its columns. */

@@ -14,6 +14,13 @@ public record CheckResult(CheckStatus status, int code, long durationMs, String 
 
     private static final int DELETE = 127;
 
+    /** HAProxy keeps as many of a server's words. */
+    private static final int MAX_INFO_CHARS = 127;
+
+    public CheckResult {
+        info = info.substring(0, Math.min(info.length(), MAX_INFO_CHARS));
+    }
+
     CheckResult withoutInfo() {
         return info.isEmpty() ? this : new CheckResult(status, code, durationMs, "");
     }
@@ -39,7 +46,7 @@ public record CheckResult(CheckStatus status, int code, long durationMs, String 
         text.chars()
                 .forEach(
                         c -> {
-                            if (c < ' ' || c == DELETE || c == '"') {
+                            if (c < ' ' || c >= DELETE || c == '"') {
                                 safe.append("<%02X>".formatted(c));
                             } else {
                                 safe.append((char) c);

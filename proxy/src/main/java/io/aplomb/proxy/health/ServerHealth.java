@@ -195,7 +195,7 @@ public final class ServerHealth {
 
     /** Whether a health check is to be made now. */
     public boolean isCheckDue() {
-        return check.isEnabled() && !machine.inMaintenance();
+        return check.isEnabled() && !machine.checksPaused();
     }
 
     /**
@@ -521,8 +521,8 @@ public final class ServerHealth {
     }
 
     /** Its name leads somewhere. */
-    public List<HealthEffect> nameFound(long nowMs) {
-        return machine.administer(AdminMode.RESOLUTION_MAINT, false, nowMs);
+    public List<HealthEffect> nameFound(String name, long nowMs) {
+        return machine.nameFound(name, nowMs);
     }
 
     /** What servers that {@code track} this one are to follow; each is newer than the former. */
@@ -543,6 +543,16 @@ public final class ServerHealth {
     /** Stands as the server it tracks, at the start of the program: nothing has happened yet. */
     public List<HealthEffect> beginAs(Standing leader) {
         return machine.beginAs(leader);
+    }
+
+    /**
+     * Of {@code add server}: its checks wait to be enabled, and can then try it out before it is.
+     */
+    public List<HealthEffect> beginAsAdded() {
+        check.enable(false);
+        agent.enable(false);
+        machine.beginAsAdded();
+        return List.of();
     }
 
     /** Waits for its name to resolve, at the start of the program: nothing has happened yet. */

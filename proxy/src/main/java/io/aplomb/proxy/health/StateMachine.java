@@ -26,9 +26,13 @@ final class StateMachine {
     private ServerState state = ServerState.RUNNING;
     private @Nullable Standing tracked;
     private long standingsTold;
+    private boolean justAdded;
 
     /** Why its name does not resolve. */
     private String unresolved = "";
+
+    /** The name that it was last found by. */
+    private String resolved = "";
 
     private long lastChangeMs;
     private long timesDown;
@@ -80,7 +84,7 @@ final class StateMachine {
             state = was == ServerState.STARTING ? upState() : was;
             var _ = check.ended(new CheckResult(saved.checkStatus(), 0, 0, ""));
             int health = Math.clamp(saved.checkHealth(), 0, check.top());
-            check.health(was == ServerState.STOPPED ? health : Math.max(health, check.rise()));
+            check.health(was == ServerState.STOPPED ? health : check.top());
         }
     }
 
@@ -106,6 +110,15 @@ final class StateMachine {
                 || admin.contains(AdminMode.RESOLUTION_MAINT);
     }
 
+    /** In maintenance, but for the one that an added server begins in. */
+    boolean checksPaused() {
+        return inMaintenance() && !justAdded;
+    }
+
+    void beginAsAdded() {
+        justAdded = inMaintenance();
+    }
+
     /** True if drained, or stopping by a conditional check. */
     boolean draining() {
         return state == ServerState.STOPPING
@@ -115,7 +128,7 @@ final class StateMachine {
 
     /** How its health check stands. */
     CheckFigures check() {
-        return check.figures(inMaintenance());
+        return check.figures(checksPaused());
     }
 
     /** How its agent check stands. */
@@ -163,7 +176,7 @@ final class StateMachine {
 
     /** Percent of its weight the server gets now: below 100 while it warms up. */
     int throttlePercent(long nowMs) {
-        return (100 * rampStep(nowMs) + ServerHealth.RAMP_STEPS - 1) / ServerHealth.RAMP_STEPS;
+        return 100 * rampStep(nowMs) / ServerHealth.RAMP_STEPS;
     }
 
     /** A configured weight in sixteenths, lowered while the server warms up; never 0 by that. */
@@ -198,6 +211,12 @@ final class StateMachine {
     List<HealthEffect> nameLost(String why, long nowMs) {
         unresolved = why;
         return administer(AdminMode.RESOLUTION_MAINT, true, nowMs);
+    }
+
+    /** Takes it back, if it was set aside because of its name. */
+    List<HealthEffect> nameFound(String name, long nowMs) {
+        resolved = name;
+        return administer(AdminMode.RESOLUTION_MAINT, false, nowMs);
     }
 
     /** Sets the server aside, or takes it back; nothing happens if it is so already. */
@@ -246,6 +265,10 @@ final class StateMachine {
                             .formatted(trackedName());
         } else if (left == AdminMode.INHERITED_MAINT && admin.contains(AdminMode.FORCED_MAINT)) {
             text = " remains in forced maintenance.";
+        } else if (left == AdminMode.RESOLUTION_MAINT) {
+            text = " ('%s') resolves again but remains in maintenance.".formatted(resolved);
+        } else if (left == AdminMode.FORCED_MAINT) {
+            text = " is leaving forced maintenance but remains in maintenance.";
         } else {
             return;
         }
@@ -263,6 +286,7 @@ final class StateMachine {
 
     private void enterMaintenance(
             AdminMode mode, boolean wasUp, boolean wasDraining, List<HealthEffect> effects) {
+        justAdded = false;
         check.aborted();
         check.health(0);
         String via =
@@ -294,8 +318,9 @@ final class StateMachine {
         }
         state = stateAfterMaintenance();
         String text =
-                " is %s/%s (%s)."
+                "%s is %s/%s (%s)."
                         .formatted(
+                                mode == AdminMode.RESOLUTION_MAINT ? " ('" + resolved + "')" : "",
                                 state == ServerState.STOPPED ? "DOWN" : "UP",
                                 drained() ? "DRAIN" : "READY",
                                 switch (mode) {

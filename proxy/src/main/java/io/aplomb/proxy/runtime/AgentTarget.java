@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record AgentTarget(@Nullable EndpointSpec address, int port, @Nullable String send) {
 
-    static final AgentTarget NONE = new AgentTarget(null, 0, null);
-
-    public AgentTarget withAddress(EndpointSpec newAddress) {
-        return new AgentTarget(newAddress, port, send);
+    public CheckTarget place() {
+        return new CheckTarget(address, port);
     }
 
-    public AgentTarget withPort(int newPort) {
-        return new AgentTarget(address, newPort, send);
+    public AgentTarget at(CheckTarget place) {
+        return new AgentTarget(place.address(), place.port(), send);
     }
 
     public AgentTarget withSend(String text) {

@@ -572,14 +572,19 @@ public final class BackendRuntime implements ProxyFacts {
                         server.sessions().current(),
                         sentBack.size(),
                         server.queue().size());
+        int behindCause = 0;
         for (HealthEffect effect : effects) {
             if (effect instanceof HealthEffect.Log log) {
                 lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailed()));
+                if (behindCause == 0 && log.ending() != HealthEffect.Ending.PLAIN) {
+                    behindCause = lines.size();
+                }
             }
         }
         if (hadServers && rotation.size() == 0) {
             String kind = config.frontend() == null ? "backend " : "proxy ";
             lines.add(
+                    behindCause,
                     new HealthOutcome.Line(
                             HealthEffect.Severity.EMERGENCY,
                             kind + name() + " has no server available!",

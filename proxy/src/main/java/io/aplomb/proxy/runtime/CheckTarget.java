@@ -1,5 +1,6 @@
 package io.aplomb.proxy.runtime;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.net.EndpointSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record CheckTarget(@Nullable EndpointSpec address, int port) {
 
-    public CheckTarget withAddress(EndpointSpec newAddress) {
-        return new CheckTarget(newAddress, port);
+    /** At another address; a port that was written with the former one stays. */
+    public CheckTarget withAddress(IpAddress ip) {
+        return new CheckTarget(
+                new EndpointSpec.Inet(
+                        ip, address instanceof EndpointSpec.Inet former ? former.port() : 0),
+                port);
+    }
+
+    /** What this says, and what the other says where this is silent. */
+    public CheckTarget over(CheckTarget other) {
+        CheckTarget moved =
+                address instanceof EndpointSpec.Inet(IpAddress ip, int _) && ip != null
+                        ? other.withAddress(ip)
+                        : other;
+        return port == 0 ? moved : moved.withPort(port);
     }
 
     public CheckTarget withPort(int newPort) {

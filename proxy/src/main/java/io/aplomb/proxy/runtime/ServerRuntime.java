@@ -39,6 +39,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private volatile int waiting;
     private volatile @Nullable ServerRuntime successor;
     private volatile @Nullable String hostName;
+    private volatile @Nullable String serviceHost;
     private volatile boolean dynamic;
     private volatile @Nullable TlsClient tls;
     private volatile EndpointSpec endpoint;
@@ -47,6 +48,9 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private volatile AgentTarget agentTarget;
     private volatile int maxConn;
     private volatile int userWeight;
+    private volatile int effectiveWeight;
+    private volatile int portOffset;
+    private volatile boolean tlsSwitched;
     private volatile int throttlePercent = 100;
     private volatile boolean up;
     private volatile boolean draining;
@@ -65,9 +69,11 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.endpoint = config.endpoint();
         this.tls = config.tls();
-        this.hostName = config.naming() == null ? null : config.naming().name();
+        this.hostName = config.endpoint() instanceof EndpointSpec.Host host ? host.name() : null;
         this.maxConn = config.maxConn();
         this.userWeight = config.weight();
+        this.effectiveWeight = config.weight() * WEIGHT_SCALE;
+        this.portOffset = config.portOffset();
         this.inMaintenance = config.disabled();
         this.health =
                 new ServerHealth(HealthSettings.of(backend.name(), config, backend.part()), nowMs);
@@ -80,7 +86,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         ServerCheck.Agent agent = checks.agent();
         this.agentTarget =
                 agent == null
-                        ? AgentTarget.NONE
+                        ? new AgentTarget(checks.address(), checks.port(), null)
                         : new AgentTarget(agent.address(), agent.port(), agent.send());
     }
 
@@ -120,6 +126,15 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         hostName = name;
     }
 
+    /** The target of the SRV record that it stands for, null for none. */
+    public @Nullable String serviceHost() {
+        return serviceHost;
+    }
+
+    public void serviceHost(@Nullable String target) {
+        serviceHost = target;
+    }
+
     /** How new connections speak TLS, null for not; {@code set server ssl} may have changed it. */
     public @Nullable TlsClient tls() {
         return tls;
@@ -128,7 +143,27 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     /** Connections that were made in the other way are not used again. */
     public void tls(@Nullable TlsClient settings) {
         tls = settings;
+        tlsSwitched = true;
         moveTo(endpoint);
+    }
+
+    /** Whether {@code set server ssl} was ever said. */
+    public boolean tlsSwitched() {
+        return tlsSwitched;
+    }
+
+    /** Whether it has no port of its own, and is reached at the one the client came to. */
+    public boolean usesClientPort() {
+        return endpoint instanceof EndpointSpec.Inet inet && inet.port() == 0;
+    }
+
+    /** Added to the client's port; {@code set server addr} may have changed it. */
+    public int portOffset() {
+        return portOffset;
+    }
+
+    public void portOffset(int offset) {
+        portOffset = offset;
     }
 
     /** Who has its slots now: itself, unless it was replaced. */
@@ -388,6 +423,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         inMaintenance = now.inMaintenance();
         throttlePercent = now.throttlePercent(nowMs);
         userWeight = now.userWeight();
+        effectiveWeight = now.effectiveWeight(now.userWeight(), nowMs);
     }
 
     // Candidate
@@ -399,10 +435,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     @Override
     public int effectiveWeight() {
-        int full = userWeight * WEIGHT_SCALE;
-        return throttlePercent < 100
-                ? Math.max(full == 0 ? 0 : 1, full * throttlePercent / 100)
-                : full;
+        return effectiveWeight;
     }
 
     @Override

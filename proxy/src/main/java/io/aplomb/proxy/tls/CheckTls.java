@@ -2,11 +2,13 @@ package io.aplomb.proxy.tls;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.StandardConstants;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +47,16 @@ public record CheckTls(SSLContext context, List<String> versions, List<String> s
             parameters.setCipherSuites(suites.toArray(String[]::new));
         }
         parameters.setServerNames(
-                serverName == null ? List.of() : List.of(new SNIHostName(serverName)));
+                serverName == null ? List.of() : List.of(new AnyHostName(serverName)));
 
         tls.setSSLParameters(parameters);
         return tls;
+    }
+
+    /** The JDK's own refuses underscores and addresses, which configurations do have. */
+    private static final class AnyHostName extends SNIServerName {
+        AnyHostName(String name) {
+            super(StandardConstants.SNI_HOST_NAME, name.getBytes(StandardCharsets.ISO_8859_1));
+        }
     }
 }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ public final class TlsSessionFacts implements TlsFacts {
     private static final String NO_CIPHER = "(NONE)";
 
     private @Nullable SslHandler handler;
+    private @Nullable SSLSocket socket;
     private @Nullable Site site;
     private @Nullable String serverName;
     private @Nullable ClientOffer offer;
@@ -47,6 +49,13 @@ public final class TlsSessionFacts implements TlsFacts {
     public static @Nullable TlsSessionFacts of(Channel channel) {
         Channel carrier = Connections.socketOf(channel);
         return carrier.hasAttr(KEY) ? carrier.attr(KEY).get() : null;
+    }
+
+    /** Of a health check's connection, after its handshake; for the check's thread. */
+    public static TlsSessionFacts of(SSLSocket established) {
+        TlsSessionFacts facts = new TlsSessionFacts();
+        facts.socket = established;
+        return facts;
     }
 
     /** Follows the handshake with a server, which has not begun yet. */
@@ -147,6 +156,11 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public @Nullable String alpn() {
+        if (socket != null) {
+            return socket.getApplicationProtocol().isEmpty()
+                    ? null
+                    : socket.getApplicationProtocol();
+        }
         return handler == null ? null : handler.applicationProtocol();
     }
 
@@ -172,7 +186,7 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public boolean handshakeDone() {
-        return handler != null && handler.handshakeFuture().isSuccess();
+        return socket != null || (handler != null && handler.handshakeFuture().isSuccess());
     }
 
     @Override
@@ -307,7 +321,7 @@ public final class TlsSessionFacts implements TlsFacts {
     private Optional<SSLSession> session() {
         return handler != null && handshakeDone()
                 ? Optional.of(handler.engine().getSession())
-                : Optional.empty();
+                : Optional.ofNullable(socket).map(SSLSocket::getSession);
     }
 
     private @Nullable Throwable failure() {

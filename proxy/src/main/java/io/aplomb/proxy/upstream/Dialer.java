@@ -190,21 +190,17 @@ public final class Dialer {
     /** Where to connect: ports and addresses that follow the client's are filled in. */
     private static EndpointSpec targetOf(ServerRuntime server, Stream stream) {
         EndpointSpec endpoint = server.endpoint();
-        Server config = server.config();
         if (!(endpoint instanceof EndpointSpec.Inet(IpAddress address, int port))) {
             return endpoint;
         }
         StreamConnection client = stream.client();
         boolean anyAddress = isAny(address);
-        if (!anyAddress && !config.usesClientPort()) {
+        if (!anyAddress && port != 0) {
             return endpoint;
         }
         IpAddress target =
                 anyAddress && client.destination() != null ? client.destination() : address;
-        int targetPort =
-                config.usesClientPort() || port == 0
-                        ? client.destinationPort() + config.portOffset()
-                        : port;
+        int targetPort = port == 0 ? client.destinationPort() + server.portOffset() : port;
         return new EndpointSpec.Inet(target, targetPort);
     }
 
@@ -223,7 +219,7 @@ public final class Dialer {
                         ? poolName.evaluateText(stream)
                         : tls == null ? null : serverName(tls, stream);
         boolean follows =
-                config.usesClientPort()
+                server.usesClientPort()
                         || (server.endpoint() instanceof EndpointSpec.Inet(IpAddress address, _)
                                 && isAny(address));
         EndpointSpec shown = shownSource(config, stream);

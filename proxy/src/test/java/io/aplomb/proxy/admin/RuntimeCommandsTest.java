@@ -271,6 +271,6 @@ class RuntimeCommandsTest {
     @Test
     void showServersState_aServer_hasTheColumnsOfAStateFile() {
         assertThat(commands.run("show servers state app", session).lines().toList().get(5))
-                .isEqualTo("2 app 4 off 127.0.0.1 0 5 1 1 0 1 0 0 0 0 0 0 - 18090 - 0 0 - - 0");
+                .isEqualTo("2 app 4 off 127.0.0.1 0 5 1 1 0 1 0 0 8 0 0 0 - 18090 - 0 0 - - 0");
     }
 }

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class KnownNamesTest {
 
+    private static final Liking V4 = new Liking(true, List.of());
     private static final Liking V6 = new Liking(false, List.of());
 
     /** Missing records count for 5 s more, absent names 30 s, refusals 2 s, silence 10 s. */
@@ -24,19 +25,25 @@ class KnownNamesTest {
     private final KnownNames names = new KnownNames(HOLD);
 
     @Test
-    void bothFamiliesOfAHostArePlacesWithThePortOfTheLine() {
-        names.want("app");
+    void theOtherFamilyIsAskedForWhileThePreferredOneFails() {
+        names.want("app", V4);
+        assertThat(names.questions(0)).containsExactly(a("app"));
+        names.hear(a("app"), new Answer.Failure(Problem.EMPTY), 0);
         assertThat(names.questions(0)).containsExactly(a("app"), aaaa("app"));
         assertThat(places("app", 0)).isEmpty();
-        hear(a("app"), 0, "10.0.0.1", "10.0.0.2");
+
         hear(aaaa("app"), 0, "fd00::1");
-        assertThat(places("app", 0).orElseThrow().keySet())
-                .containsExactly(spot("10.0.0.1", 0), spot("10.0.0.2", 0), spot("fd00::1", 0));
+        assertThat(places("app", 0).orElseThrow()).containsOnlyKeys(spot("fd00::1", 0));
+
+        hear(a("app"), 0, "10.0.0.1", "10.0.0.2");
+        assertThat(names.questions(0)).containsExactly(a("app"));
+        assertThat(places("app", 0).orElseThrow())
+                .containsOnlyKeys(spot("10.0.0.1", 0), spot("10.0.0.2", 0));
     }
 
     @Test
     void aRecordThatIsMissingCountsUntilItsHoldIsOver() {
-        names.want("app");
+        names.want("app", V4);
         names.questions(0);
         hear(a("app"), 0, "10.0.0.1", "10.0.0.2");
         hear(a("app"), 4_999, "10.0.0.2");
@@ -48,16 +55,17 @@ class KnownNamesTest {
 
     @Test
     void eachErrorHasItsOwnHoldFromTheLastGoodAnswerOn() {
-        names.want("app");
+        names.want("app", V4);
         names.questions(0);
         hear(a("app"), 20_000, "10.0.0.1");
-        names.hear(aaaa("app"), new Answer.Failure(Problem.OTHER), 20_000);
+
         names.hear(a("app"), new Answer.Failure(Problem.TIMEOUT), 21_000);
+        names.questions(21_000);
         assertThat(places("app", 29_999).orElseThrow()).hasSize(1);
         names.hear(a("app"), new Answer.Failure(Problem.ABSENT), 29_999);
         assertThat(places("app", 38_000).orElseThrow()).hasSize(1);
         names.hear(a("app"), new Answer.Failure(Problem.REFUSED), 38_000);
-        names.hear(aaaa("app"), new Answer.Failure(Problem.ABSENT), 38_000);
+        names.hear(aaaa("app"), new Answer.Failure(Problem.REFUSED), 38_000);
         assertThat(places("app", 38_000).orElseThrow()).isEmpty();
         names.hear(a("app"), new Answer.Failure(Problem.ABSENT), 38_001);
         assertThat(places("app", 38_001).orElseThrow()).isEmpty();
@@ -68,33 +76,36 @@ class KnownNamesTest {
 
     @Test
     void nothingIsDecidedBeforeTheFirstHoldIsOver() {
-        names.want("app");
+        names.want("app", V4);
         names.questions(0);
-        names.hear(a("app"), new Answer.Failure(Problem.ABSENT), 100);
+        names.hear(a("app"), new Answer.Failure(Problem.ABSENT), 0);
+        names.questions(0);
         names.hear(aaaa("app"), new Answer.Failure(Problem.ABSENT), 100);
         assertThat(places("app", 29_999)).isEmpty();
         assertThat(places("app", 30_000)).contains(Map.of());
-        assertThat(names.problem("app", 30_000)).contains(Problem.ABSENT);
+        assertThat(names.problem("app", V4, 30_000)).contains(Problem.ABSENT);
     }
 
     @Test
-    void aServiceHasPortsAndWeightsAndItsHostsAreAskedFor() {
-        names.want("_http._tcp.app");
+    void theHostsOfServicesAreAskedForUnlessTheirAddressesCameAlong() {
+        names.want("_http._tcp.app", V4);
         assertThat(names.questions(0)).containsExactly(srv("_http._tcp.app"));
         names.hear(
                 srv("_http._tcp.app"),
                 new Answer.Records(
                         List.of(
-                                new Found.Service("one", 8001, 0),
-                                new Found.Service("two", 8002, 257))),
+                                new Found.Service("one", 8001, 0, List.of()),
+                                new Found.Service(
+                                        "two",
+                                        8002,
+                                        257,
+                                        List.of(address("fd00::2"), address("10.0.0.2"))))),
                 0);
-        assertThat(names.questions(0)).contains(a("one"), aaaa("one"), a("two"), aaaa("two"));
+        assertThat(names.questions(0)).containsExactly(srv("_http._tcp.app"), a("one"));
         assertThat(places("_http._tcp.app", 0)).isEmpty();
         hear(a("one"), 0, "10.0.0.1");
-        hear(a("two"), 0, "10.0.0.2");
-        hear(aaaa("two"), 0, "fd00::2");
-        assertThat(places("_http._tcp.app", 0))
-                .contains(Map.of(spot("10.0.0.1", 8001), 0, spot("fd00::2", 8002), 2));
+        assertThat(places("_http._tcp.app", 0).orElseThrow())
+                .containsOnlyKeys(spot("10.0.0.1", 8001), spot("10.0.0.2", 8002));
     }
 
     @Test
@@ -125,8 +136,8 @@ class KnownNamesTest {
         return Seating.seat(List.of(new Seating.Guest(present, liking, false)), places);
     }
 
-    private Optional<Map<Spot, Integer>> places(String name, long nowMs) {
-        return names.places(name, V6, nowMs);
+    private Optional<Map<Spot, Found>> places(String name, long nowMs) {
+        return names.places(name, V4, nowMs);
     }
 
     private void hear(Question question, long nowMs, String... addresses) {

@@ -30,6 +30,8 @@ public final class SmallNameServer implements AutoCloseable {
     private final DatagramSocket socket;
     private final Map<String, List<Entry>> zone = new ConcurrentHashMap<>();
 
+    private volatile boolean additional;
+
     private SmallNameServer(DatagramSocket socket) {
         this.socket = socket;
     }
@@ -70,6 +72,11 @@ public final class SmallNameServer implements AutoCloseable {
         }
         out.writeByte(0);
         zone.put(name, List.of(new Entry(TYPE_SRV, data.toByteArray())));
+    }
+
+    /** From now on the target of a service comes with the address 127.0.0.8. */
+    public void sendAdditionalRecords() {
+        additional = true;
     }
 
     /** Answers one question that comes over TCP. */
@@ -113,7 +120,8 @@ public final class SmallNameServer implements AutoCloseable {
         out.writeShort(AUTHORITATIVE_ANSWER | (known.isEmpty() ? NXDOMAIN : 0));
         out.writeShort(1);
         out.writeShort(found.size());
-        out.writeInt(0);
+        List<Entry> targets = additional && type == TYPE_SRV ? found : List.of();
+        out.writeInt(targets.size());
         out.write(question, HEADER, end - HEADER);
         for (Entry entry : found) {
             out.writeShort(NAME_OF_QUESTION);
@@ -122,6 +130,10 @@ public final class SmallNameServer implements AutoCloseable {
             out.writeInt(0);
             out.writeShort(entry.data().length);
             out.write(entry.data());
+        }
+        for (Entry service : targets) {
+            out.write(service.data(), 6, service.data().length - 6);
+            out.write(new byte[] {0, TYPE_A, 0, 1, 0, 0, 0, 0, 0, 4, 127, 0, 0, 8});
         }
         return octets.toByteArray();
     }

@@ -230,7 +230,7 @@ class ServerHealthTest {
         assertThat(slow.state()).isEqualTo(ServerState.STARTING);
         assertThat(slow.usable()).isTrue();
         assertThat(slow.effectiveWeight(10, 2_000)).isEqualTo(10);
-        assertThat(slow.throttlePercent(2_000)).isEqualTo(7);
+        assertThat(slow.throttlePercent(2_000)).isEqualTo(6);
         assertThat(slow.effectiveWeight(10, 10_000)).isEqualTo(90);
         assertThat(slow.throttlePercent(10_000)).isEqualTo(57);
         assertThat(slow.rampTickDelayMs()).isEqualTo(1_000);

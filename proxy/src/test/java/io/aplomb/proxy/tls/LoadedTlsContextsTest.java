@@ -324,6 +324,7 @@ final class LoadedTlsContextsTest {
                 null,
                 null,
                 tls,
+                false,
                 noCheck,
                 SendProxy.NONE,
                 Server.Protocol.HTTP_1,

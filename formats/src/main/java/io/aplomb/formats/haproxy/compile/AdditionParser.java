@@ -26,6 +26,7 @@ import io.aplomb.sample.ArgumentType;
 import io.aplomb.sample.UsePoint;
 import io.aplomb.sample.facts.VariableTarget;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AdditionParser implements RuntimeParser {
     private static final SourcePosition COMMAND = SourcePosition.ofFile("CLI");
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]+");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]*");
 
     private final Load loaded;
     private final FileResolver files;
@@ -67,7 +68,7 @@ final class AdditionParser implements RuntimeParser {
             throw new RefusedChangeException(
                     "'server' expects <name> and <addr>[:<port>] as arguments.\n");
         }
-        checkName(words.getFirst());
+        checkName("server", words.getFirst());
         Load load = newLoad();
         List<Word> line = words.stream().map(AdditionParser::word).toList();
         new OptionScanner(KeywordTable.standard(), load.diagnostics())
@@ -116,7 +117,7 @@ final class AdditionParser implements RuntimeParser {
     @Override
     public synchronized Proxy backend(String name, String from, Proxy.@Nullable Mode mode, int id)
             throws RefusedChangeException {
-        checkName(name);
+        checkName("backend", name);
         ProxyDraft inherited = defaults.get(from);
         if (inherited == null) {
             throw new RefusedChangeException("Cannot find default proxy '%s'.\n".formatted(from));
@@ -142,12 +143,26 @@ final class AdditionParser implements RuntimeParser {
     @Override
     public boolean isReferenced(String backend, String server) {
         return loaded.expressions().uses().stream()
-                .map(Expressions.Use::reference)
-                .anyMatch(
+                .filter(use -> use.reference().type() == ArgumentType.SERVER)
+                .anyMatch(use -> fullName(use).equals(backend + "/" + server));
+    }
+
+    /** A server's name alone means the one of the section it is written in. */
+    private synchronized String fullName(Expressions.Use use) {
+        String name = use.reference().name();
+        SourcePosition at = use.at().position();
+        if (name.contains("/")) {
+            return name;
+        }
+        return backends.values().stream()
+                .map(proxy -> proxy.section)
+                .filter(
                         each ->
-                                each.type() == ArgumentType.SERVER
-                                        && (each.name().equals(backend + "/" + server)
-                                                || each.name().equals(server)));
+                                each.position().file().equals(at.file())
+                                        && each.position().line() <= at.line())
+                .max(Comparator.comparingInt(each -> each.position().line()))
+                .map(section -> section.name() + "/" + name)
+                .orElse(name);
     }
 
     @Override
@@ -203,11 +218,11 @@ final class AdditionParser implements RuntimeParser {
         return Check.present(backends.get(backend), "backend " + backend);
     }
 
-    private static void checkName(String name) throws RefusedChangeException {
+    private static void checkName(String kind, String name) throws RefusedChangeException {
         if (!NAME.matcher(name).matches()) {
             throw new RefusedChangeException(
-                    "'%s' is no name: use letters, digits, '-', '_', '.' and ':'.\n"
-                            .formatted(name));
+                    "character '%c' is not permitted in %s name '%s'.\n"
+                            .formatted(NAME.matcher(name).replaceAll("").charAt(0), kind, name));
         }
     }
 
@@ -250,9 +265,9 @@ final class AdditionParser implements RuntimeParser {
         if (!error.position().file().equals(COMMAND.file())) {
             return error.render();
         }
-        return error.suggestion() == null
-                ? error.message()
-                : error.message() + "; " + error.suggestion();
+        // Scripts know HAProxy's word for a parameter.
+        String message = error.message().replaceFirst("^unknown option ", "unknown keyword ");
+        return error.suggestion() == null ? message : message + "; " + error.suggestion();
     }
 
     /** A certificate may be in memory only ({@code new ssl cert}): who loads it knows. */

@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.formats.haproxy.value.Address;
 import io.aplomb.formats.haproxy.value.Address.Family;
 import io.aplomb.formats.haproxy.value.Address.Ports;
@@ -24,6 +25,17 @@ final class Addresses {
     static EndpointSpec plain(Line line, Word word) throws Refusal {
         Address address = line.value(word, text -> AddressParser.parse(text, AddressParser.PLAIN));
         return usable(line, word, address).endpoint();
+    }
+
+    /** A host's address as the system knows it now; a name without one stays a name. */
+    static EndpointSpec resolved(Load load, EndpointSpec endpoint) {
+        if (endpoint instanceof EndpointSpec.Host(String name, int port)) {
+            String address = load.paths().address(name);
+            return address == null
+                    ? endpoint
+                    : new EndpointSpec.Inet(IpAddress.parse(address), port);
+        }
+        return endpoint;
     }
 
     /** A peer's address. */

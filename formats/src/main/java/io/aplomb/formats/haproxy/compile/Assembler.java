@@ -61,6 +61,7 @@ final class Assembler {
                 next = free(taken, next);
                 draft.id = next;
             }
+            next++;
             proxies.add(proxy(draft));
         }
         load.global().logTargets.replaceAll(this::inRing);
@@ -71,6 +72,8 @@ final class Assembler {
                 load.shared().userLists,
                 List.copyOf(load.shared().caches.values()),
                 logs(),
+                List.copyOf(load.shared().resolvers.values()),
+                load.global().httpClient.build(load.shared().resolvers),
                 withSockets(environment),
                 load.expressions().patterns(),
                 List.copyOf(load.shared().acmeCertificates.values()),
@@ -364,6 +367,7 @@ final class Assembler {
                 next = free(taken, next);
                 draft.id = next;
             }
+            next++; // as in HAProxy, also past one that chose its own id
             servers.add(draft.build(context));
         }
         return servers;

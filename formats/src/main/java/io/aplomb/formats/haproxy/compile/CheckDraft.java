@@ -121,6 +121,19 @@ final class CheckDraft {
         return tcpSteps;
     }
 
+    /** {@code option httpchk}: of it and the first {@code http-check send} the later one counts. */
+    void option(HttpRequest given) {
+        kind = HealthCheck.Kind.HTTP;
+        protocolSteps = null;
+        request = given;
+        requestInherited = false;
+        // The rules of the defaults belong to their own option line.
+        var _ = ownHttpSteps();
+        if (firstSend != null) {
+            firstSend = given.over(firstSend);
+        }
+    }
+
     /** An {@code http-check send}: the first one completes what the option says. */
     void send(HttpRequest given, @Nullable String comment) {
         List<CheckStep> steps = ownHttpSteps();
@@ -143,6 +156,14 @@ final class CheckDraft {
                         step ->
                                 step instanceof CheckStep.Connect connect
                                         && connect.protocol() == Server.Protocol.FAST_CGI);
+    }
+
+    /** Whether a rule says {@code connect ssl}. */
+    boolean connectsWithTls() {
+        return (kind == HealthCheck.Kind.HTTP ? httpSteps : tcpSteps)
+                .stream()
+                        .anyMatch(
+                                step -> step instanceof CheckStep.Connect connect && connect.tls());
     }
 
     /** Whether the rules open their connections themselves. */

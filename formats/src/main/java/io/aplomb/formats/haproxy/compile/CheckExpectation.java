@@ -139,8 +139,13 @@ final class CheckExpectation {
         List<Expectation.Range> ranges = new ArrayList<>();
         for (String part : word.text().split(",", -1)) {
             int dash = part.indexOf('-');
-            int first = Numbers.integer(dash < 0 ? part : part.substring(0, dash), 100, 999);
-            int last = dash < 0 ? first : Numbers.integer(part.substring(dash + 1), 100, 999);
+            int first =
+                    Numbers.integer(
+                            dash < 0 ? part : part.substring(0, dash), 0, Integer.MAX_VALUE);
+            int last =
+                    dash < 0
+                            ? first
+                            : Numbers.integer(part.substring(dash + 1), 0, Integer.MAX_VALUE);
             if (first == Numbers.NONE || last < first) {
                 throw line.error(
                         word,

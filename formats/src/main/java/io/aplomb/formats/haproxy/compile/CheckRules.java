@@ -60,7 +60,10 @@ final class CheckRules {
                 case "via-socks4" -> viaSocks4 = true;
                 case "linger" -> linger = true;
                 case "comment" -> comment = line.text("a text");
-                case "addr" -> address = Addresses.plain(line, line.take("an address"));
+                case "addr" ->
+                        address =
+                                Addresses.resolved(
+                                        load, Addresses.plain(line, line.take("an address")));
                 case "port" -> {
                     if (line.peek().matches("[0-9]*")) {
                         port = line.integer("a port", 1, MAX_PORT);

@@ -70,7 +70,7 @@ final class Directives {
         CookieDirective.register(proxy);
         new PersistDirectives(load).register(proxy);
         new LogDirectives(load).register(proxy);
-        HttpCheckOption.register(proxy);
+        new HttpCheckOption(load).register(proxy);
         new HttpCheckDirectives(load).register(proxy);
         new TcpCheckDirectives(load).register(proxy);
         new ProtocolChecks(load).register(proxy);

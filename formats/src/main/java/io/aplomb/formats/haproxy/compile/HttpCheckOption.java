@@ -4,6 +4,7 @@ import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.CheckStep;
 import io.aplomb.model.proxy.HealthCheck;
+import io.aplomb.sample.UsePoint;
 import io.aplomb.sample.log.LogFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,13 @@ import java.util.List;
 /** {@code option httpchk} in all its forms (manual 4.2 "option httpchk"). */
 final class HttpCheckOption {
 
-    private HttpCheckOption() {}
+    private final Load load;
 
-    static void register(Registry<ProxyDraft> registry) {
+    HttpCheckOption(Load load) {
+        this.load = load;
+    }
+
+    void register(Registry<ProxyDraft> registry) {
         registry.onInvertible(
                 "option httpchk",
                 (line, proxy) -> {
@@ -21,16 +26,11 @@ final class HttpCheckOption {
                         proxy.backend.check.kind = HealthCheck.Kind.CONNECT;
                         return;
                     }
-                    proxy.backend.check.kind = HealthCheck.Kind.HTTP;
-                    proxy.backend.check.protocolSteps = null;
-                    proxy.backend.check.request = request(line);
-                    proxy.backend.check.requestInherited = false;
-                    // The rules of the defaults belong to their own option line.
-                    var _ = proxy.backend.check.ownHttpSteps();
+                    proxy.backend.check.option(request(line));
                 });
     }
 
-    private static CheckDraft.HttpRequest request(Line line) throws Refusal {
+    private CheckDraft.HttpRequest request(Line line) throws Refusal {
         if (!line.hasNext()) {
             return CheckDraft.HttpRequest.DEFAULT;
         }
@@ -78,7 +78,7 @@ final class HttpCheckOption {
                 body.isEmpty() ? null : Expressions.literal(body));
     }
 
-    private static CheckStep.Field field(Line line, Word at, String text, StringBuilder today)
+    private CheckStep.Field field(Line line, Word at, String text, StringBuilder today)
             throws Refusal {
         int colon = text.indexOf(':');
         if (colon <= 0) {
@@ -88,7 +88,13 @@ final class HttpCheckOption {
         String value = text.substring(colon + 1).strip();
         today.append(" hdr ").append(name).append(' ');
         today.append(value.contains(" ") ? '"' + value + '"' : value);
-        return new CheckStep.Field(name, Expressions.literal(value));
+        return new CheckStep.Field(
+                name,
+                load.expressions()
+                        .format(
+                                line,
+                                new Word(value, false, at.position(), at.width()),
+                                UsePoint.HEALTH_CHECK));
     }
 
     private static LogFormat uri(Line line, Word word) {

@@ -86,4 +86,9 @@ final class Paths {
     String resolved(@Nullable String base, String path) {
         return files.located(base == null || path.startsWith("/") ? path : base + "/" + path);
     }
+
+    /** As {@link FileResolver#address}. */
+    @Nullable String address(String host) {
+        return files.address(host);
+    }
 }

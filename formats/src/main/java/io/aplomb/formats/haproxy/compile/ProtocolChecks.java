@@ -98,8 +98,9 @@ final class ProtocolChecks {
         String hello = "HELO localhost";
         if (line.hasNext()) {
             String command = line.text("HELO or EHLO").toUpperCase(Locale.ROOT);
-            String domain = line.text("a domain");
-            hello = (command.equals("EHLO") ? "EHLO " : "HELO ") + domain;
+            if (line.hasNext()) {
+                hello = (command.equals("EHLO") ? "EHLO " : "HELO ") + line.text("a domain");
+            }
         }
         return List.of(
                 CheckStep.Connect.byDefault(true),

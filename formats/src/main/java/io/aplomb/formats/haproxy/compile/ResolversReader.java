@@ -37,14 +37,15 @@ final class ResolversReader {
     ResolversReader(Load load, Directives directives) {
         this.load = load;
         this.directives = directives;
-        registry.on("nameserver", ResolversReader::nameServer);
+        registry.on("nameserver", this::nameServer);
         registry.on(
                 "parse-resolv-conf",
                 (line, draft) -> draft.nameServers.addAll(systemServers(load, line)));
         registry.on("hold", ResolversReader::hold);
         registry.on(
                 "resolve_retries",
-                (line, draft) -> draft.tries = line.integer("a number", 1, MOST_TRIES));
+                (line, draft) ->
+                        draft.tries = Math.max(1, line.integer("a number", 0, MOST_TRIES)));
         registry.on("timeout resolve", (line, draft) -> draft.resolveMs = period(line));
         registry.on("timeout retry", (line, draft) -> draft.retryMs = period(line));
         registry.on(
@@ -86,11 +87,11 @@ final class ResolversReader {
         return periodMs;
     }
 
-    private static void nameServer(Line line, Draft draft) throws Refusal {
+    private void nameServer(Line line, Draft draft) throws Refusal {
         String name = line.text("a name");
         Word at = line.take("an address such as 192.168.1.1:53");
 
-        if (!(Addresses.log(line, at).endpoint()
+        if (!(Addresses.resolved(load, Addresses.log(line, at).endpoint())
                         instanceof EndpointSpec.Inet(IpAddress address, int port))
                 || address == null) {
             throw line.error(at, "a name server needs an IP address", "write: 192.168.1.1:53");
@@ -98,6 +99,11 @@ final class ResolversReader {
         draft.nameServers.add(
                 new NameServer(
                         name, address, port == 0 ? DNS_PORT : port, at.text().startsWith("tcp")));
+        while (at.text().startsWith("tcp") && line.hasNext()) {
+            line.oneOf("parameter", List.of("maxconn", "pool-max-conn", "pool-purge-delay"));
+            line.notice(line.last(), "without effect: each question has a connection of its own");
+            line.take("a value");
+        }
     }
 
     /** The section {@code default} where the configuration has none: the system's name servers. */

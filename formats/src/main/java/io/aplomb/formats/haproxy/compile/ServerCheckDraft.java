@@ -113,10 +113,17 @@ final class ServerCheckDraft {
                 errorLimit,
                 shutdownSessionsOnDown,
                 shutdownBackupSessionsOnUp,
-                agentEnabled
-                        ? new ServerCheck.Agent(agentAddress, agentPort, agentInterMs, agentSend)
-                        : null,
+                agentEnabled ? agent() : null,
                 start,
                 maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null);
+    }
+
+    /** Where nothing else is said the agent is at {@code addr} and {@code port} (manual 5.2). */
+    ServerCheck.Agent agent() {
+        return new ServerCheck.Agent(
+                agentAddress == null ? address : agentAddress,
+                agentPort == 0 ? port : agentPort,
+                agentInterMs,
+                agentSend);
     }
 }

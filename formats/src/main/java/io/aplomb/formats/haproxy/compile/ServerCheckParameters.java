@@ -38,6 +38,12 @@ final class ServerCheckParameters {
                     "down", ServerCheck.Start.DOWN,
                     "fully-down", ServerCheck.Start.FULLY_DOWN);
 
+    private final Load load;
+
+    ServerCheckParameters(Load load) {
+        this.load = load;
+    }
+
     void register(Registry<ServerDraft> registry) {
         registry.on("check", (line, server) -> server.check.enabled = true);
         registry.on("no-check", (line, server) -> server.check.enabled = false);
@@ -119,15 +125,16 @@ final class ServerCheckParameters {
                 "agent-addr",
                 (line, server) -> {
                     Word word = line.take("an address");
-                    server.check.agentAddress = Addresses.plain(line, word);
+                    server.check.agentAddress =
+                            Addresses.resolved(load, Addresses.plain(line, word));
                 });
         registry.on("agent-send", (line, server) -> server.check.agentSend = line.text("a text"));
     }
 
-    private static EndpointSpec address(Line line, ServerDraft server) throws Refusal {
+    private EndpointSpec address(Line line, ServerDraft server) throws Refusal {
         Word word = line.take("an address");
         server.check.addressAt = word;
-        return Addresses.plain(line, word);
+        return Addresses.resolved(load, Addresses.plain(line, word));
     }
 
     private static long interval(Line line) throws Refusal {

@@ -4,6 +4,8 @@ import io.aplomb.base.Check;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.HealthCheck;
+import io.aplomb.model.proxy.Proxy;
+import io.aplomb.model.proxy.Server;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,6 +78,12 @@ final class ServerCheckup {
         if (server.track != null && server.check.enabled) {
             findings.error(at, "'check' and 'track' exclude each other", "remove one of the two");
         }
+        if (proxy.mode == Proxy.Mode.TCP && server.protocol != Server.Protocol.HTTP_1) {
+            findings.error(
+                    at,
+                    "MUX protocol is not usable for server",
+                    "'proto' needs a backend in 'mode http'");
+        }
         if (server.fastCgiAt != null && proxy.backend.fastCgiApp == null) {
             findings.error(
                     server.fastCgiAt,
@@ -98,7 +106,7 @@ final class ServerCheckup {
     }
 
     private void checks(ServerDraft server, Word at) {
-        if (server.check.agentEnabled && server.check.agentPort == 0) {
+        if (server.check.agentEnabled && server.check.agent().port() == 0) {
             findings.error(at, "'agent-check' needs a port", "add: agent-port N");
         }
         if (!server.check.enabled) {
@@ -113,7 +121,10 @@ final class ServerCheckup {
                             + " nothing about TLS; 'check-ssl' makes it TLS");
         }
         boolean hasPort =
-                server.check.port != 0 || server.isService() || hasFixedPort(server.endpoint);
+                server.check.port != 0
+                        || server.isService()
+                        || hasFixedPort(server.endpoint)
+                        || (server.check.address != null && hasFixedPort(server.check.address));
         boolean connects = proxy.backend.check.hasConnectStep();
         boolean runsProgram = proxy.backend.check.kind == HealthCheck.Kind.PROGRAM;
         if (!hasPort && !connects && !runsProgram) {

@@ -44,6 +44,8 @@ final class ServerDraft {
     @Nullable Word trackAt;
     final SendProxyDraft sendProxy;
     boolean staysOutOfTables;
+    boolean saysNoTls;
+
     Server.HashKey hashKey = Server.HashKey.ID;
     @Nullable SampleExpression poolName;
 
@@ -71,6 +73,7 @@ final class ServerDraft {
         naming = defaults.naming.copy();
         tls = defaults.tls.copy();
         check = defaults.check.copy();
+        saysNoTls = defaults.saysNoTls;
         id = defaults.id;
         weight = defaults.weight;
         backup = defaults.backup;
@@ -110,7 +113,8 @@ final class ServerDraft {
                 check.enabled
                         && (overTls
                                 || tls.caFile != null
-                                || (tls.certificate != null && !tls.verifies(backend.tls())));
+                                || (backend.section().check.connectsWithTls()
+                                        && !tls.verifies(backend.tls())));
         boolean proxied = sendProxy.build().version() != SendProxy.Version.NONE;
         return new Server(
                 id,
@@ -135,6 +139,7 @@ final class ServerDraft {
                 redirectPrefix,
                 track,
                 tls.enabled ? tls.build(backend.tls()) : null,
+                saysNoTls && !tls.enabled,
                 check.build(
                         overTls,
                         !tls.enabled && checksMayUseTls ? tls.build(backend.tls()) : null,
@@ -143,13 +148,21 @@ final class ServerDraft {
                 sendProxy.build(),
                 protocol,
                 connect.build(backend.section(), backend.kernel()),
-                endpoint instanceof EndpointSpec.Host(String host, int _)
-                        ? naming.build(host)
-                        : null,
+                naming(),
                 staysOutOfTables,
                 hashKey,
                 poolName,
                 webSocket());
+    }
+
+    private @Nullable ServerName naming() {
+        if (endpoint instanceof EndpointSpec.Host(String host, int _)) {
+            return naming.build(host);
+        }
+        // "set server fqdn" may give it a name.
+        return naming.resolvers != null && endpoint instanceof EndpointSpec.Inet
+                ? naming.build("")
+                : null;
     }
 
     /** Where TLS could agree on either, HTTP/1.1 is taken: few servers know RFC 8441. */

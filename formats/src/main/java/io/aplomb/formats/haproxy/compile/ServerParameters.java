@@ -24,7 +24,7 @@ final class ServerParameters {
         sharing(load);
         SocketDirectives.registerServer(registry, load);
         new SendProxyParameters(load).register(registry);
-        new ServerCheckParameters().register(registry);
+        new ServerCheckParameters(load).register(registry);
         new ServerTlsParameters(load).register(registry);
         new ServerNameParameters(load).register(registry);
     }

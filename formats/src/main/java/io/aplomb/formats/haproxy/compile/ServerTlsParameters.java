@@ -19,7 +19,12 @@ final class ServerTlsParameters {
                     server.tls.enabled = true;
                     server.tls.prepared = true;
                 });
-        registry.on("no-ssl", (line, server) -> server.tls.enabled = false);
+        registry.on(
+                "no-ssl",
+                (line, server) -> {
+                    server.tls.enabled = false;
+                    server.saysNoTls = true;
+                });
         registry.on(
                 "verify",
                 (line, server) ->

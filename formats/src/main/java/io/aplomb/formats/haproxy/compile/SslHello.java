@@ -2,6 +2,7 @@ package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.base.Bytes;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /** What {@code option ssl-hello-chk} sends: a client hello of SSL 3.0 (RFC 6101 5.6.1.2). */
@@ -27,7 +28,9 @@ final class SslHello {
         int length = FIXED_BYTES + Short.BYTES * suites.length;
         ByteBuffer out = ByteBuffer.allocate(RECORD_HEADER_BYTES + Integer.BYTES + length);
         out.put(HANDSHAKE).putShort(VERSION).putShort((short) (Integer.BYTES + length));
-        out.putInt(CLIENT_HELLO << 24 | length).putShort(VERSION).put(new byte[RANDOM_BYTES]);
+        out.putInt(CLIENT_HELLO << 24 | length).putShort(VERSION);
+        // Servers tell checks from clients by these words in place of chance.
+        out.putInt(0).put("HAPROXYSSLCHK\n".repeat(2).getBytes(StandardCharsets.US_ASCII));
         out.put((byte) 0).putShort((short) (Short.BYTES * suites.length));
         for (int suite : suites) {
             out.putShort((short) suite);

@@ -80,6 +80,8 @@ class GoldenModelTest {
                         config.userLists(),
                         config.caches(),
                         config.logs(),
+                        config.resolvers(),
+                        config.httpClient(),
                         Map.of(),
                         config.patterns(),
                         config.acmeCertificates(),
