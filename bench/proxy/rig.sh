@@ -26,7 +26,8 @@ events { worker_connections 4096; }
 http { access_log off; sendfile on; tcp_nopush on; keepalive_requests 1000000000; open_file_cache max=16;
   client_body_temp_path $out/nginx/b; proxy_temp_path $out/nginx/p; fastcgi_temp_path $out/nginx/f;
   uwsgi_temp_path $out/nginx/u; scgi_temp_path $out/nginx/s;
-  server { listen 127.0.0.1:19080 backlog=4096; root $out/www; location = /health { return 200 ok; }
+  server { listen 127.0.0.1:19080 backlog=4096; listen 127.0.0.1:19079 http2;
+    root $out/www; location = /health { return 200 ok; }
     location = /small { add_header Last-Modified 'Thu, 01 Jan 2026 00:00:00 GMT'; add_header ETag '"6955b900-c"';
       add_header Accept-Ranges bytes; return 200 'hello, world'; } } }
 EOF
@@ -50,7 +51,7 @@ function done(summary, latency)
 end
 EOF
 
-# The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40.
+# The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40, HTTP/2 to the origin 50.
 declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
 configuration() { # PORT
   cat <<EOF
@@ -84,6 +85,10 @@ listen spliced
     bind 127.0.0.1:$(($1 + 40))
     option splice-response
     server o1 127.0.0.1:19080
+listen multiplexed
+    bind 127.0.0.1:$(($1 + 50))
+    http-reuse always
+    server o1 127.0.0.1:19079 proto h2
 listen stats
     bind 127.0.0.1:$(($1 + 20))
     stats enable
@@ -145,6 +150,7 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
     tls-full) by_s_time "$3" $((at + 30)) -new ;;
     tls-resumed) by_s_time "$3" $((at + 30)) -reuse ;;
     h2) by_h2load "$3" "https://127.0.0.1:$((at + 30))/small" ;;
+    h2-server) by_wrk "$3" "http://127.0.0.1:$((at + 50))/small" ;;
     *) echo "bench: no scenario $2" >&2; exit 1 ;;
   esac
 }
