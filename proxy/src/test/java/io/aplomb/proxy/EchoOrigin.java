@@ -37,7 +37,10 @@ final class EchoOrigin implements AutoCloseable {
                             ? "transfer-encoding: chunked"
                             : "content-length: " + body.length();
             String answer =
-                    "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\n" + framing + "\r\n\r\n" + body;
+                    "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\ncache-control: max-age=60\r\n"
+                            + framing
+                            + "\r\n\r\n"
+                            + body;
             if (dying) {
                 wire.send(answer.substring(0, deaths.incrementAndGet() % 2 * answer.length() / 2))
                         .reset();

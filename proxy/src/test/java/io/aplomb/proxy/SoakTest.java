@@ -2,8 +2,10 @@ package io.aplomb.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.proxy.fcgi.EchoApplication;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.runtime.BackendRuntime;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.Gauge;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
@@ -47,6 +49,7 @@ class SoakTest {
                 http-request mirror mortal max-body 1m if { path /mirrored }
                 use_backend mortal if { path /mortal }
                 use_backend again if { path /h2 }
+                use_backend %%[path,field(2,/)] if { path_beg /cached /fcgi /multiplexed /shared }
                 default_backend steady
             listen raw
                 mode tcp
@@ -57,6 +60,29 @@ class SoakTest {
             backend again
                 http-request set-path /
                 server self 127.0.0.1:%2$d ssl verify none alpn h2
+            backend shared
+                http-reuse always
+                http-request set-path /
+                server self 127.0.0.1:%1$d proto h2 max-reuse 20
+            cache small
+                total-max-size 1
+                max-object-size 200000
+            backend cached
+                http-request cache-use small
+                http-response cache-store small
+                server s 127.0.0.1:%5$d
+            fcgi-app single
+                docroot /
+            fcgi-app many
+                docroot /
+                option mpxs-conns
+                option max-reqs 4
+            backend fcgi
+                use-fcgi-app single
+                server s 127.0.0.1:%7$d proto fcgi
+            backend multiplexed
+                use-fcgi-app many
+                server s 127.0.0.1:%7$d proto fcgi
             backend mortal
                 option outlier-ejection errors 2 time 100ms max-time 400ms
                 option circuit-breaker min-requests 5 window 500ms open 100ms
@@ -74,7 +100,8 @@ class SoakTest {
     void hour_ofEverything_losesNoAnswerBufferOrSocket() throws Exception {
         long bugs = Faults.bugs();
         try (EchoOrigin steady = new EchoOrigin();
-                EchoOrigin mortal = new EchoOrigin()) {
+                EchoOrigin mortal = new EchoOrigin();
+                ScriptedServer application = ScriptedServer.running(EchoApplication::serve)) {
             SoakVisits visits = new SoakVisits(Ports.free(), Ports.free(), Ports.free());
             String config =
                     CONFIG.formatted(
@@ -83,7 +110,8 @@ class SoakTest {
                             ServerUnderTest.certificate("site-pkcs1.pem"),
                             visits.tcpPort(),
                             steady.port(),
-                            mortal.port());
+                            mortal.port(),
+                            application.port());
             try (ServerUnderTest proxy = ServerUnderTest.start(config);
                     LeakWatch watch = new LeakWatch()) {
                 Map<Gauge, String> gauges = new LinkedHashMap<>();
@@ -110,6 +138,8 @@ class SoakTest {
                         () -> watch.newSockets().isEmpty(),
                         () -> "some are left open");
                 assertThat(watch.leakedBuffers()).isEmpty();
+                assertThat(proxy.server().engine().proxies().backends())
+                        .anyMatch(backend -> backend.counters().sum(Counter.CACHE_HITS) > 0);
             }
         }
         assertThat(Faults.bugs()).isEqualTo(bugs);

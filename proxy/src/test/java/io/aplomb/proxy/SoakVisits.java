@@ -13,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.SSLContext;
 
@@ -31,6 +32,8 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
                 () -> overTls(HttpClient.Version.HTTP_2),
                 () -> abort(clearPort),
                 () -> abort(tcpPort),
+                this::askCache,
+                this::askOtherProtocols,
                 this::abortHandshake,
                 this::abortStreams,
                 this::askMortals);
@@ -90,6 +93,30 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
                 .reset();
     }
 
+    /** More pages than it holds, each twice; a third answer is left unread. */
+    private void askCache() {
+        String request = get("/cached/" + ThreadLocalRandom.current().nextInt(30));
+        try (Wire client = ScriptedClient.connect(clearPort)) {
+            assertThat(client.send(request).readMessage()).endsWith(EchoOrigin.PAGE);
+            assertThat(client.send(request).readMessage()).endsWith(EchoOrigin.PAGE);
+            client.send(request.replace("Host", "Accept-Encoding: gzip\r\nHost"))
+                    .expect("HTTP/1.1 200")
+                    .reset();
+        }
+    }
+
+    /** Each is left in the body, left in the answer, and heard to the end. */
+    private void askOtherProtocols() {
+        for (String path : List.of("/fcgi", "/multiplexed", "/shared")) {
+            ScriptedClient.connect(clearPort).send(post(path).substring(0, 30_000)).close();
+            ScriptedClient.connect(clearPort).send(post(path)).expect("HTTP/1.1 200").reset();
+            try (Wire client = ScriptedClient.connect(clearPort)) {
+                assertThat(client.send(post(path).replace("HTTP/1.1", "HTTP/1.0")).readToEnd())
+                        .endsWith(EchoOrigin.PAGE);
+            }
+        }
+    }
+
     private void abortHandshake() {
         ScriptedClient.connect(tlsPort).send("\26\3\1\1\0\1").close();
     }
@@ -102,7 +129,11 @@ record SoakVisits(int clearPort, int tlsPort, int tcpPort) {
                                         + Frames.get(1, "/")
                                         + Frames.get(3, "/h2")
                                         + Frames.post(5, "/mirrored")
-                                        + Frames.frame(Frames.DATA, 0, 5, "part"));
+                                        + Frames.frame(Frames.DATA, 0, 5, "part")
+                                        + Frames.get(7, "/cached/0")
+                                        + Frames.post(9, "/fcgi")
+                                        + Frames.frame(Frames.DATA, 0, 9, "part")
+                                        + Frames.get(11, "/shared"));
         Frames.await(client, Frames.DATA);
         client.send(Frames.frame(Frames.RST_STREAM, 0, 1, Frames.number(8))).reset();
     }

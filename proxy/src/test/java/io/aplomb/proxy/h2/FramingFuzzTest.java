@@ -126,7 +126,7 @@ class FramingFuzzTest {
         }
     }
 
-    private static String script(String input) {
+    static String script(String input) {
         StringBuilder frames = new StringBuilder();
         int rounds = input.isEmpty() ? 0 : 1 << (input.charAt(0) % 11);
         int last = 1;
