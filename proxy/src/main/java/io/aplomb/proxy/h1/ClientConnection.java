@@ -419,7 +419,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 loop.disarm(deadline);
                 phase = Phase.EXCHANGE;
                 requests++;
-                exchange.begin(carrier == null ? requests == 1 : stream.firstRequest());
+                exchange.begin(carrier == null && requests == 1);
                 releaseConsumedInput();
             }
         }
@@ -436,12 +436,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** With prior knowledge, RFC 9113 section 3.3: the preface looks like a request line. */
     private boolean isHttp2Preface() {
+        TlsFacts tls = stream.client().tls();
         return requests == 0
                 && carrier == null
                 && parser.violation() == Violation.HTTP2_PREFACE
                 && input != null
                 && input.getMedium(input.readerIndex()) == PRI
-                && stream.client().tls() == null
+                && (tls == null || tls.alpn() == null)
                 && stream.frontendConfig().http().upgradesToHttp2();
     }
 

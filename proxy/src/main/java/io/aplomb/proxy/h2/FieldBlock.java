@@ -94,12 +94,16 @@ final class FieldBlock {
                 return false;
             }
         }
-        if (name.equals(HOST) && names.contains(HOST)) {
+        if (name.equals(HOST) && isRequest() && names.contains(HOST)) {
             return true; // the first one counts
         }
         names.add(name);
         values.add(value);
         return isName(name) && (!name.equals(TE) || value.contentEqualsIgnoreCase("trailers"));
+    }
+
+    private boolean isRequest() {
+        return pseudo.containsKey(Pseudo.METHOD);
     }
 
     /** The decoder has left fields out. */
@@ -137,7 +141,7 @@ final class FieldBlock {
         int firstCookie = -1;
         for (int i = 0; i < names.size(); i++) {
             AsciiString name = names.get(i);
-            if (name.equals(COOKIE)) {
+            if (name.equals(COOKIE) && isRequest()) {
                 firstCookie = firstCookie < 0 ? i : firstCookie;
             } else if (!name.equals(omitted)) {
                 writeLine(name, values.get(i), out);

@@ -195,7 +195,11 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         } else if (uncreditedBytes > connection.receiveWindowBytes()) {
             fail(Http2Error.FLOW_CONTROL_ERROR);
         } else {
-            received(incoming.add(data) && (!end || incoming.end("")));
+            boolean taken = incoming.add(data);
+            if (taken) {
+                connection.creditSoon();
+            }
+            received(taken && (!end || incoming.end("")));
         }
     }
 
@@ -260,7 +264,8 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         headSent = true;
         outgoing.begin(kind, lengthBytes, Compliance.RELAXED);
         outgoing.keepTrailers();
-        endSent = kind == BodyKind.NONE && (source == null || source.endedWithHead);
+        boolean endedLater = source != null && source.incoming.isEnded() && !source.endedWithHead;
+        endSent = kind == BodyKind.NONE && !endedLater;
         connection.writer().headers(id, connection.encoder(), endSent);
         if (kind == BodyKind.TUNNEL && endedWithHead) {
             // Told before the tunnel was there, the handler would have given the request up.

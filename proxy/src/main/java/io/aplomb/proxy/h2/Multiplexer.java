@@ -63,6 +63,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     private long sendWindowBytes = DEFAULT_WINDOW_BYTES;
     private int initialSendWindowBytes = DEFAULT_WINDOW_BYTES;
     private int uncreditedBytes;
+    private boolean creditDue;
 
     /** What the first WINDOW_UPDATE of the connection adds. */
     private int wideningBytes = Integer.MAX_VALUE - DEFAULT_WINDOW_BYTES;
@@ -245,7 +246,9 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
         } catch (Http2Exception error) {
             count(Counter.H2_CONNECTION_ERRORS);
             count(Counter.H2_SENT_GOAWAYS);
-            onConnectionError();
+            if (error.error() != Http2Error.STREAM_CLOSED) {
+                onConnectionError();
+            }
             fail(error.error());
         }
         deliver();
@@ -280,6 +283,7 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
     final void onData(int id, ByteBuf data, int paddedBytes, boolean end) throws Http2Exception {
         FramedStream stream = find(id);
         uncreditedBytes += paddedBytes;
+        creditDue |= uncreditedBytes >= FrameWriter.MAX_PAYLOAD_BYTES;
         if (data.isReadable()) {
             progress();
         }
@@ -289,6 +293,11 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
             toldClosedId = id;
             sendReset(id, Http2Error.STREAM_CLOSED);
         }
+    }
+
+    /** A stream has taken DATA. Credit for what is thrown away waits until it is worth a frame. */
+    final void creditSoon() {
+        creditDue = true;
     }
 
     final void onReset(int id, boolean refused) throws Http2Exception {
@@ -349,7 +358,8 @@ abstract class Multiplexer extends ChannelInboundHandlerAdapter {
             readable.get(i).deliver();
         }
         readable.clear();
-        if (uncreditedBytes > 0 && !closing) {
+        if (creditDue && uncreditedBytes > 0 && !closing) {
+            creditDue = false;
             if (uncreditedBytes > Integer.MAX_VALUE - wideningBytes) {
                 wideningBytes = Integer.MAX_VALUE - uncreditedBytes;
             }

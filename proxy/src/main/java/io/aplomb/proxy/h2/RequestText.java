@@ -47,7 +47,8 @@ final class RequestText {
                 && path != null
                 && PATH.covers(path)
                 && (path.byteAt(0) == '/' || path.contentEquals("*"))
-                && (protocol == null || (isTunnel(fields) && isProtocol(protocol)));
+                && (protocol == null
+                        || (authority != null && isTunnel(fields) && isProtocol(protocol)));
     }
 
     /**

@@ -112,8 +112,8 @@ public final class Stream implements SampleContext {
         client.copy(carrier.client);
         variables.shareSession(carrier.variables);
         tracked.shareSession(carrier.tracked);
-        firstRequest = carrier.firstRequest;
-        carrier.firstRequest = false;
+        // As in HAProxy: a client of HTTP/2 can send any request again.
+        firstRequest = false;
     }
 
     /**

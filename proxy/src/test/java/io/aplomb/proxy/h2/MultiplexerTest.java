@@ -105,7 +105,7 @@ class MultiplexerTest {
                 http-request set-var(sess.a) str(s) if { path /set }
                 http-request return content-type a/b lf-string %[var(txn.a)]%[var(sess.a)]%[http_first_req]
                 """);
-        assertThat(dataAfter(Frames.get(1, "/set"))).isEqualTo("ts1");
+        assertThat(dataAfter(Frames.get(1, "/set"))).isEqualTo("ts0");
         assertThat(dataAfter(Frames.get(3, "/"))).isEqualTo("s0");
         proxy.reload(config("", ""));
         assertThat(dataAfter(Frames.get(5, "/own"))).isEqualTo("own");
