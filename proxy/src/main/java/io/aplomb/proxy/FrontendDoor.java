@@ -14,6 +14,7 @@ import io.aplomb.proxy.net.TcpSockets;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.FrontendRuntime;
 import io.aplomb.proxy.runtime.FrontendRuntime.ListenerRuntime;
+import io.aplomb.proxy.runtime.Lineage;
 import io.aplomb.proxy.session.Entrance;
 import io.aplomb.proxy.session.HttpUpgrade;
 import io.aplomb.proxy.session.NetScalerHeaderReader;
@@ -43,9 +44,8 @@ final class FrontendDoor implements Admission, Entrance.Door {
     private final FrontendRuntime frontend;
     private final List<Entrance> entrances;
     private final Runnable placeFreed;
-    private volatile @Nullable FrontendDoor successor;
+    private volatile Lineage<FrontendDoor> lineage = new Lineage<>(this);
     private volatile boolean wanted;
-    private volatile boolean closed;
 
     /**
      * @param placeFreed called when a place became free for which connections wait
@@ -69,17 +69,29 @@ final class FrontendDoor implements Admission, Entrance.Door {
 
     /** Nobody listens for it any more; kept-alive connections end after their present request. */
     void close() {
-        closed = true;
+        listener.close();
     }
 
     @Override
     public boolean isClosed() {
-        return closed;
+        return lineage.newest().listener.isClosed();
     }
 
-    /** A reload: connections kept alive go there at their next request. */
+    /**
+     * A reload: kept connections go there at their next request if it admits as this one does, and
+     * else end.
+     */
     void replacedBy(FrontendDoor newer) {
-        successor = newer;
+        if (!isClosed() && newer.terms().areSameAs(terms())) {
+            newer.lineage = lineage;
+            lineage.passTo(newer);
+        } else {
+            close();
+        }
+    }
+
+    private AdmissionTerms terms() {
+        return new AdmissionTerms(entrances.getFirst());
     }
 
     @Override
@@ -146,7 +158,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
         frontend.openConnections().decrement();
         process.leave(overTls());
         // After a reload, those who wait for this place do so at another door.
-        if (wanted || successor != null || closed) {
+        if (wanted || lineage.newest() != this || isClosed()) {
             wanted = false;
             placeFreed.run();
         }
@@ -154,10 +166,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
 
     @Override
     public Entrance newest(Entrance former) {
-        FrontendDoor door = this;
-        for (FrontendDoor next = door.successor; next != null; next = door.successor) {
-            door = next;
-        }
+        FrontendDoor door = lineage.newest();
         return door == this ? former : door.entrances.get(former.session().loop().index());
     }
 

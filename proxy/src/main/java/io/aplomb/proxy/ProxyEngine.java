@@ -27,6 +27,7 @@ import io.aplomb.proxy.runtime.FrontendRuntime;
 import io.aplomb.proxy.runtime.FrontendRuntime.ListenerRuntime;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import io.aplomb.proxy.session.Entrance;
 import io.aplomb.proxy.session.LiveSession;
 import io.aplomb.proxy.session.LiveSessions;
 import io.aplomb.proxy.session.SessionContext;
@@ -59,6 +60,12 @@ public final class ProxyEngine {
 
     /** A loop that does not get to a task in this time does not serve clients in time either. */
     private static final long LOOP_PATIENCE_MS = 500;
+
+    /**
+     * For a connection that a reload shuts out: a busy client learns of its end by a response,
+     * which no request can cross.
+     */
+    private static final long LAST_REQUEST_MS = 5_000;
 
     private final EngineOptions options;
     private final Loops loops;
@@ -303,9 +310,53 @@ public final class ProxyEngine {
         listeners.putAll(opened);
         closeAllBut(next.addresses().keySet(), old);
         open = List.copyOf(listeners.values());
+        old.proxies().retire();
         closeIdleServers(old);
-        old.proxies().handOverQueues();
         cutOutdated(firstNew);
+        endLeftovers(old.proxies());
+    }
+
+    /** Bounds what a former configuration still serves; manual 3.1 "hard-stop-after". */
+    private void endLeftovers(RunningProxies former) {
+        long serial = former.serial();
+        long hardStopMs = former.config().global().hardStopAfterMs();
+        long spreadMs = former.config().global().process().lifecycle().closeSpreadMs();
+        if (spreadMs != Lifecycle.NEVER) {
+            eachSessionIn(
+                    Math.max(LAST_REQUEST_MS, spreadMs),
+                    session -> {
+                        if (isShutOut(session, serial)) {
+                            session.endWhenIdle();
+                        }
+                    });
+        }
+        if (hardStopMs > 0) {
+            eachSessionIn(
+                    hardStopMs,
+                    session -> {
+                        boolean outdated =
+                                session.number() >= 0
+                                        && session.entrance().session().proxies().serial()
+                                                == serial;
+                        if (outdated || isShutOut(session, serial)) {
+                            session.cut();
+                        }
+                    });
+        }
+    }
+
+    /** Whether that configuration is the last one that may serve it. */
+    private static boolean isShutOut(LiveSession session, long serial) {
+        Entrance last = session.entrance().newest();
+        return last.isClosed() && last.session().proxies().serial() == serial;
+    }
+
+    private void eachSessionIn(long delayMs, Consumer<LiveSession> action) {
+        ScheduledFuture<?> _ =
+                loops.all()
+                        .getFirst()
+                        .executor()
+                        .schedule(() -> eachSession(action), delayMs, TimeUnit.MILLISECONDS);
     }
 
     /** Manual 3.1 "mworker-max-reloads". */
@@ -515,7 +566,8 @@ public final class ProxyEngine {
                         config,
                         ProcessDoor.maxConn(config.global()),
                         options.clock(),
-                        loops.all().size());
+                        loops.all().size(),
+                        plan.tls());
         Connections connections =
                 new Connections(
                         options.transport(),

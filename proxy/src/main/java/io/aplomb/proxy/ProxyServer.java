@@ -168,7 +168,6 @@ public final class ProxyServer {
                     proxies -> {
                         names.applyTo(proxies);
                         saved.applyTo(proxies, services.nowMs());
-                        services.tls().replacedBy(tls);
                         services.use(tables);
                         services.use(next.logs());
                     });

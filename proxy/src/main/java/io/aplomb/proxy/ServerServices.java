@@ -444,7 +444,19 @@ final class ServerServices
     @Override
     public void lookUp(
             Resolvers section, String host, boolean prefersV4, Consumer<@Nullable IpAddress> then) {
-        Check.present(names, "watched names").lookUp(section, host, prefersV4, then);
+        NameWatch asked = Check.present(names, "watched names");
+        asked.lookUp(
+                section,
+                host,
+                prefersV4,
+                address -> {
+                    if (address == null && names != asked) {
+                        // A reload has cut the question short.
+                        lookUp(section, host, prefersV4, then);
+                    } else {
+                        then.accept(address);
+                    }
+                });
     }
 
     SnapshotReader reader() {

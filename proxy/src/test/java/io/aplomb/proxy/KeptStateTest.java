@@ -5,6 +5,7 @@ import static io.aplomb.proxy.SteeredServer.origin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.nio.file.Files;
@@ -15,6 +16,44 @@ import org.junit.jupiter.api.io.TempDir;
 /** What outlives a reload by itself, and a restart by a state file. */
 class KeptStateTest {
     @TempDir private Path folder;
+
+    @Test
+    void reload_withoutSlowStart_endsTheWarmingUp() throws Exception {
+        try (var proxy = new SteeredServer("server s 127.0.0.1:9 slowstart 1h")) {
+            proxy.command("disable server be/s");
+            proxy.command("enable server be/s");
+            assertThat(proxy.stat("s", "throttle")).isNotEmpty();
+
+            proxy.reload("server s 127.0.0.1:9");
+
+            assertThat(proxy.stat("s", "throttle")).isEmpty();
+        }
+    }
+
+    @Test
+    void reload_withoutTrack_forgetsThatTheOtherIsDown() throws Exception {
+        String lines = "server t 127.0.0.1:%d check\nserver s 127.0.0.1:9".formatted(Ports.free());
+        try (var proxy = new SteeredServer(lines + " track t")) {
+            proxy.awaitStat("s", "status", "DOWN");
+
+            proxy.reload(lines);
+
+            assertThat(proxy.backend().usableServers()).isOne();
+        }
+    }
+
+    @Test
+    void reload_withoutDisabled_beginsInTheInitialState() throws Exception {
+        try (var silent = ScriptedServer.listening()) {
+            String lines =
+                    "option httpchk\nserver s " + SteeredServer.address(silent) + " check inter 1h";
+            try (var proxy = new SteeredServer(lines + " disabled")) {
+                proxy.reload(lines);
+
+                assertThat(proxy.stat("s", "status")).isEqualTo("UP 1/3");
+            }
+        }
+    }
 
     @Test
     void reload_heldRequest_getsAServerThatComesUpLater() throws Exception {

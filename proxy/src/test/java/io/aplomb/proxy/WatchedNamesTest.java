@@ -202,6 +202,33 @@ class WatchedNamesTest {
         }
     }
 
+    @Test
+    void aRuleThatWaitsDuringAReloadGetsItsAnswer() throws Exception {
+        names.host("one.test", "127.0.0.5");
+        int port = Ports.free();
+        try (ScriptedServer tcp = ScriptedServer.listening()) {
+            String config =
+                    """
+                    resolvers slow
+                        nameserver here tcp@127.0.0.1:%d
+                        timeout retry 1m
+                    frontend web
+                        bind 127.0.0.1:%d
+                        http-request do-resolve(txn.to,slow,ipv4) str(one.test)
+                        http-request return content-type a/b lf-string to=%%[var(txn.to)]
+                    """
+                            .formatted(tcp.port(), port);
+            try (ServerUnderTest proxy = ServerUnderTest.start(config);
+                    Wire client = ScriptedClient.connect(port).send(GET);
+                    Wire _ = tcp.accept()) {
+                proxy.reload(config);
+
+                names.answerOn(tcp.accept());
+                assertThat(client.readMessage()).endsWith("to=127.0.0.5");
+            }
+        }
+    }
+
     private static final String RULES =
             """
             frontend web

@@ -22,7 +22,8 @@ public final class ScriptedClient {
         return connect(new Socket(), address);
     }
 
-    private static Wire connect(Socket socket, SocketAddress address) {
+    /** The same with a socket of the caller's, such as one that speaks TLS. */
+    public static Wire connect(Socket socket, SocketAddress address) {
         try {
             socket.connect(address, Wire.PATIENCE_MS);
             return new Wire(socket);

@@ -371,7 +371,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      */
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
-        if (newest != entrance && (newest.isHttp() || !entrance.isHttp())) {
+        if (newest != entrance) {
             ClientConnection successor = new ClientConnection(newest, http2);
             exchange.dispose();
             successor.stream.continueFrom(newest.listener(), stream);
@@ -574,11 +574,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return inputEnded;
     }
 
-    Entrance entrance() {
+    @Override
+    public Entrance entrance() {
         return entrance;
     }
 
-    /** The address it came in by is gone from the configuration. */
+    /** Whether the present request has to be its last. */
     boolean isUnwanted() {
         return leaving || entrance.isClosed();
     }

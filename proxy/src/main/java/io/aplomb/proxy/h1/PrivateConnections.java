@@ -46,6 +46,9 @@ final class PrivateConnections {
     @Nullable ServerConnection take(ServerRuntime server, @Nullable String key) {
         for (int i = 0; i < idle.size(); i++) {
             ServerConnection own = idle.get(i);
+            if (own.server() != server) {
+                own.followReload();
+            }
             if (own.isUsable() && own.server() == server && Objects.equals(own.sharingKey(), key)) {
                 return idle.remove(i);
             }

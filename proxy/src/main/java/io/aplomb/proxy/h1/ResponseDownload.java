@@ -294,7 +294,7 @@ final class ResponseDownload {
                         && kind != BodyKind.UNTIL_CLOSE
                         && kind != BodyKind.TUNNEL;
         if (MessageHeads.bindsConnection(head)) {
-            server.makePrivate();
+            server.bindToClient();
             stream.bindToServer();
         }
         HopFields.received(head);

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerConnection extends ServerHandler {
 
-    private final ServerRuntime server;
+    private ServerRuntime server;
     private final @Nullable String sharingKey;
 
     // Made once, not for each request.
@@ -80,6 +80,9 @@ final class ServerConnection extends ServerHandler {
     /** Only the client connection that opened it may use it. */
     private boolean isPrivate;
 
+    /** The server knows its client by it (NTLM, Negotiate). */
+    private boolean authenticated;
+
     /** Speaks to the server where that does not speak HTTP/1.1. */
     private @Nullable ChannelHandler interpreter;
 
@@ -118,6 +121,28 @@ final class ServerConnection extends ServerHandler {
     void makePrivate() {
         isPrivate = true;
         endUse();
+    }
+
+    void bindToClient() {
+        authenticated = true;
+        makePrivate();
+    }
+
+    /**
+     * An idle private connection outlives its server's configuration only where a new one could not
+     * take its place.
+     */
+    void followReload() {
+        if (!server.backendRuntime().isRetired()) {
+            return;
+        }
+        ServerRuntime heir = server.newest();
+        if (authenticated && !heir.backendRuntime().isRetired() && heir.isReachedAs(server)) {
+            server = heir;
+            pool = ServerPool.of(heir, loop());
+        } else {
+            close();
+        }
     }
 
     @Nullable ByteBuf input() {
@@ -217,7 +242,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Waits for any client's request, or ends where enough others do. */
     void enterPool() {
-        pooled = pool.offer(this);
+        pooled = !server.backendRuntime().isRetired() && pool.offer(this);
         if (!pooled) {
             close();
         }

@@ -47,7 +47,6 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     private static final long LINGER_MS = 1_000;
 
     private final Loop loop;
-    private final Stream session;
     private final Counters counters;
     private final BiFunction<Entrance, Stream, ChannelHandler> exchanges;
 
@@ -63,6 +62,8 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
                     timeIsOver();
                 }
             };
+
+    private Stream session;
 
     /** Where the connection came in; its place there is given back at the end. */
     private Entrance entrance;
@@ -81,6 +82,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     private int highestResetId;
     private boolean greeted;
+    private boolean warned;
     private boolean leaving;
     private boolean clientLeaves;
 
@@ -168,6 +170,9 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         ClientStream stream = new ClientStream(this, channel);
         channel.carry(stream);
         stream.open(id);
+        if (entrance.isClosed()) {
+            warn();
+        }
         if (--streamsLeft == 0) {
             leave();
         }
@@ -276,7 +281,10 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     /** As on a kept connection of HTTP/1.1, each request is answered by the newest. */
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
-        if (newest != entrance && (newest.isHttp() || !entrance.isHttp())) {
+        if (newest != entrance) {
+            Stream former = session;
+            session = newest.newStream();
+            session.continueFrom(newest.listener(), former);
             newest.taken();
             entrance.left();
             entrance = newest;
@@ -303,7 +311,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         if (clientLeaves) {
             close();
         } else if (leaving || (lastStreamId() > 0 && entrance.isClosed())) {
-            leave();
+            warn();
             loop.armIn(idle, LINGER_MS);
         } else {
             Timeouts timeouts = entrance.frontend().config().timeouts();
@@ -320,6 +328,19 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         } else {
             leave();
             close();
+        }
+    }
+
+    /**
+     * RFC 9113 section 6.8: the client is to open no more streams, but those on their way are
+     * served.
+     */
+    private void warn() {
+        if (!warned && !leaving) {
+            warned = true;
+            streamsLeft = Math.min(streamsLeft, maxStreams());
+            writer().goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR);
+            writer().flushSoon();
         }
     }
 
@@ -368,6 +389,11 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     }
 
     // ---- LiveSession: requests are sessions of their own
+
+    @Override
+    public Entrance entrance() {
+        return entrance;
+    }
 
     @Override
     public long number() {

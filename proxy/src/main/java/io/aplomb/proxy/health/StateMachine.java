@@ -58,7 +58,7 @@ final class StateMachine {
     }
 
     void continueFrom(StateMachine previous) {
-        state = previous.state;
+        state = previous.state == ServerState.STARTING ? upState() : previous.state;
         lastChangeMs = previous.lastChangeMs;
         timesDown = previous.timesDown;
         downTimeMs = previous.downTimeMs;

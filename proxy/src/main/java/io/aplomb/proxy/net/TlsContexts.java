@@ -38,6 +38,14 @@ public interface TlsContexts {
     ChannelHandler acceptedOn(Bind bind);
 
     /**
+     * Whether a {@code bind ... ssl} line asks of clients just what one of a former configuration
+     * has asked of all it let in.
+     */
+    default boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
+        return false;
+    }
+
+    /**
      * The client side of a connection to a {@code server ... ssl} with these settings.
      *
      * @param server its name and address: only its own former sessions are resumed

@@ -128,13 +128,20 @@ final class PeerGroup implements PeerConnection.Host {
     }
 
     /** Whether this is what a configuration asks for. From any thread. */
-    boolean is(PeersSection wanted, Collection<StickTable> itsTables) {
+    boolean is(PeersSection wanted, Collection<StickTable> itsTables, TlsContexts contexts) {
         return section.localPeer().equals(wanted.localPeer())
                 && section.peers().equals(wanted.peers())
                 && section.log().equals(wanted.log())
                 && section.updatesAtOnce() == wanted.updatesAtOnce()
                 && Objects.equals(tlsOf(section), tlsOf(wanted))
-                && tables.equals(List.copyOf(itsTables));
+                && tables.equals(List.copyOf(itsTables))
+                && trustsAs(contexts);
+    }
+
+    /** A peer whose certificate is revoked must not stay connected. */
+    private boolean trustsAs(TlsContexts newer) {
+        Bind bind = section.bind();
+        return bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind);
     }
 
     private static @Nullable TlsServer tlsOf(PeersSection section) {

@@ -73,7 +73,7 @@ public final class Peers implements AutoCloseable {
                             .sorted(Comparator.comparing(StickTable::name))
                             .toList();
             PeerGroup running = former.get(section.name());
-            boolean goesOn = running != null && running.is(section, shared);
+            boolean goesOn = running != null && running.is(section, shared, tls);
             PeerGroup group = running != null && goesOn ? running : made(section, shared);
             group.use(tls);
             next.put(section.name(), group);

@@ -2,6 +2,7 @@ package io.aplomb.proxy.runtime;
 
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
+import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.BackendPart;
 import io.aplomb.model.proxy.Balance;
 import io.aplomb.model.proxy.Proxy;
@@ -9,13 +10,16 @@ import io.aplomb.proxy.health.FarmCounts;
 import io.aplomb.proxy.health.HealthEffect;
 import io.aplomb.proxy.health.LiveFailures;
 import io.aplomb.proxy.health.ServerHealth;
+import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.sample.facts.ProxyFacts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +32,11 @@ public final class BackendRuntime implements ProxyFacts {
     private final Proxy config;
     private final BackendPart part;
     private final Clock clock;
+    private final TlsContexts tls;
     private final int fullConn;
     private volatile List<ServerRuntime> servers;
-    private volatile @Nullable BackendRuntime successor;
+    private volatile Lineage<BackendRuntime> lineage = new Lineage<>(this);
+    private volatile boolean retired;
     private volatile boolean published = true;
     private final Counters counters;
     private final StepTimes times;
@@ -55,7 +61,8 @@ public final class BackendRuntime implements ProxyFacts {
     private volatile long lastSessionMs = -1;
     private long sequence;
 
-    BackendRuntime(Proxy config, int fullConn, Clock clock, int loops) {
+    BackendRuntime(Proxy config, int fullConn, Clock clock, int loops, TlsContexts tls) {
+        this.tls = tls;
         this.config = config;
         this.part = Check.present(config.backend(), "backend part of " + config.name());
         this.clock = clock;
@@ -139,7 +146,34 @@ public final class BackendRuntime implements ProxyFacts {
 
     /** Where its requests go for a server since a reload; null while they stay here. */
     public @Nullable BackendRuntime successor() {
-        return successor;
+        BackendRuntime newest = lineage.newest();
+        return newest == this ? null : newest;
+    }
+
+    /** Whether its configuration is no longer in force. */
+    public boolean isRetired() {
+        return retired;
+    }
+
+    void retire() {
+        retired = true;
+        if (successor() != null) {
+            sendWaitersBack();
+        }
+    }
+
+    /** Whether it has a server at an address where the other has none. */
+    public boolean reachesBeyond(BackendRuntime other) {
+        Set<EndpointSpec> known =
+                other.servers.stream()
+                        .map(server -> server.config().endpoint())
+                        .collect(Collectors.toSet());
+        return servers.stream().anyMatch(server -> !known.contains(server.config().endpoint()));
+    }
+
+    /** Those of its own configuration, also for requests that began under an earlier one. */
+    public TlsContexts tls() {
+        return tls;
     }
 
     /** Has all who wait choose again, in the order of their queues. */
@@ -267,7 +301,10 @@ public final class BackendRuntime implements ProxyFacts {
             }
             refresh();
             outages.continueFrom(previous.outages, rotation.size() > 0, nowMs());
-            previous.successor = sameProtocol ? this : null;
+            if (sameProtocol) {
+                lineage = previous.lineage;
+                lineage.passTo(this);
+            }
         } finally {
             lock.unlock();
         }

@@ -63,6 +63,7 @@ public final class FrontendRuntime implements ProxyFacts {
         private final FrontendRuntime frontend;
         private final Counters counters;
         private final Gauge gauge = new Gauge();
+        private volatile boolean closed;
 
         private ListenerRuntime(Bind bind, FrontendRuntime frontend, int loops) {
             this.bind = bind;
@@ -93,6 +94,22 @@ public final class FrontendRuntime implements ProxyFacts {
         /** Whether anybody looks at its counters ({@code option socket-stats}). */
         public boolean isCounted() {
             return frontend.part.socketStats();
+        }
+
+        /**
+         * Whether its connections have to end: the address is given up, or admits on other terms.
+         */
+        public boolean isClosed() {
+            return closed;
+        }
+
+        public void close() {
+            closed = true;
+        }
+
+        private void continueFrom(ListenerRuntime previous) {
+            counters.continueFrom(previous.counters);
+            gauge.continueFrom(previous.gauge);
         }
 
         /** Connections now accepted by this address. */
@@ -228,7 +245,7 @@ public final class FrontendRuntime implements ProxyFacts {
             previous.listeners.stream()
                     .filter(old -> old.bind.endpoint().equals(listener.bind.endpoint()))
                     .findFirst()
-                    .ifPresent(old -> listener.counters.continueFrom(old.counters));
+                    .ifPresent(listener::continueFrom);
         }
     }
 

@@ -5,6 +5,7 @@ import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.cache.Caches;
+import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.sample.facts.ProxyDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,20 +26,29 @@ public final class RunningProxies implements ProxyDirectory {
     private final Gauge compressions = new Gauge();
     private final Clock clock;
     private final int loops;
+    private final TlsContexts tls;
     private volatile CapturedErrors errors = new CapturedErrors();
     private volatile long compressedBytesPerSecond;
+    private volatile long serial;
 
     /** Copied for each change, as is {@link #sections}. */
     private volatile Map<String, BackendRuntime> backends = new LinkedHashMap<>();
 
     private volatile List<Proxy> sections;
 
+    /** Of a configuration whose servers do not speak TLS. */
+    public RunningProxies(ProxyConfig config, int maxConn, Clock clock, int loops) {
+        this(config, maxConn, clock, loops, TlsContexts.NONE);
+    }
+
     /**
      * @param maxConn the process's limit: also the default of frontends
      * @param loops event loops that will count
      */
-    public RunningProxies(ProxyConfig config, int maxConn, Clock clock, int loops) {
+    public RunningProxies(
+            ProxyConfig config, int maxConn, Clock clock, int loops, TlsContexts tls) {
         this.config = config;
+        this.tls = tls;
         this.caches = new Caches(config.caches());
         this.clock = clock;
         this.loops = loops;
@@ -53,13 +63,19 @@ public final class RunningProxies implements ProxyDirectory {
         FullConnections full = new FullConnections(frontends.values());
         for (Proxy proxy : config.proxies()) {
             if (proxy.backend() != null) {
-                backends.put(proxy.name(), new BackendRuntime(proxy, full.of(proxy), clock, loops));
+                backends.put(
+                        proxy.name(), new BackendRuntime(proxy, full.of(proxy), clock, loops, tls));
             }
         }
     }
 
     public ProxyConfig config() {
         return config;
+    }
+
+    /** How many configurations were in force before this one. */
+    public long serial() {
+        return serial;
     }
 
     /** How many event loops there are. */
@@ -112,7 +128,11 @@ public final class RunningProxies implements ProxyDirectory {
     public synchronized void add(Proxy proxy) {
         BackendRuntime backend =
                 new BackendRuntime(
-                        proxy, new FullConnections(frontends.values()).of(proxy), clock, loops);
+                        proxy,
+                        new FullConnections(frontends.values()).of(proxy),
+                        clock,
+                        loops,
+                        tls);
         backend.published(false);
         Map<String, BackendRuntime> next = new LinkedHashMap<>(backends);
         next.put(proxy.name(), backend);
@@ -172,14 +192,13 @@ public final class RunningProxies implements ProxyDirectory {
     }
 
     /** After a reload: requests that wait here go to the backends that followed. */
-    public void handOverQueues() {
-        backends.values().stream()
-                .filter(backend -> backend.successor() != null)
-                .forEach(BackendRuntime::sendWaitersBack);
+    public void retire() {
+        backends.values().forEach(BackendRuntime::retire);
     }
 
     /** Counters of same-named proxies and servers go on where the predecessor's were. */
     public void continueFrom(RunningProxies previous) {
+        serial = previous.serial + 1;
         errors = previous.errors;
         compressions.continueFrom(previous.compressions);
         caches.continueFrom(previous.caches);

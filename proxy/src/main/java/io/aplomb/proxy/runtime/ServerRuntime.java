@@ -37,7 +37,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     private volatile TrafficObserver observer;
 
     private volatile int waiting;
-    private volatile @Nullable ServerRuntime successor;
+    private volatile Lineage<ServerRuntime> lineage = new Lineage<>(this);
     private volatile @Nullable String hostName;
     private volatile @Nullable String serviceHost;
     private volatile boolean dynamic;
@@ -167,12 +167,18 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     }
 
     /** Who has its slots now: itself, unless it was replaced. */
-    ServerRuntime newest() {
-        ServerRuntime newest = this;
-        for (ServerRuntime next = successor; next != null; next = next.successor) {
-            newest = next;
-        }
-        return newest;
+    public ServerRuntime newest() {
+        return lineage.newest();
+    }
+
+    /** Whether a connection to the other is made as one to this would be. */
+    public boolean isReachedAs(ServerRuntime other) {
+        return endpoint.equals(other.endpoint) && dialling().equals(other.dialling());
+    }
+
+    /** As text, since compiled expressions are equal only to themselves. */
+    private String dialling() {
+        return tls + " " + config.protocol() + " " + config.sendProxy() + " " + config.connect();
     }
 
     /**
@@ -181,7 +187,8 @@ public final class ServerRuntime implements Candidate, ServerFacts {
     void takeSlotsOf(ServerRuntime previous) {
         if (config.endpoint().equals(previous.config.endpoint())) {
             sessions.continueFrom(previous.sessions);
-            previous.successor = this;
+            lineage = previous.lineage;
+            lineage.passTo(this);
         }
     }
 
@@ -190,6 +197,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         ServerCheck before = previous.config.check();
         boolean same =
                 !previous.dynamic
+                        && (config.disabled()
+                                || !previous.config.disabled()
+                                || !previous.inMaintenance)
+                        && (config.track() == null) == (previous.config.track() == null)
                         && config.endpoint().equals(previous.config.endpoint())
                         && config.check().enabled() == before.enabled()
                         && (config.check().agent() == null) == (before.agent() == null);

@@ -22,7 +22,7 @@ public final class Entrance {
         /** This loop's entrance in the configuration now in force. */
         Entrance newest(Entrance former);
 
-        /** Whether the address was given up by a reload or the end of the program. */
+        /** Whether the address was given up, or admits on other terms since a reload. */
         boolean isClosed();
 
         /** A connection has taken a place without asking, as a reload moved it here. */

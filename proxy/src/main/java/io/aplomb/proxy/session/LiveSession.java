@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** A client connection as those see it who show or end connections. On its loop. */
 public interface LiveSession {
 
+    /** Where it came in, in the configuration that serves it. */
+    Entrance entrance();
+
     /** The number of the session or request under way, -1 while there is none. */
     long number();
 

@@ -49,7 +49,7 @@ public final class SessionContext {
         this.tls = tls;
         this.connections = connections;
         this.services = services;
-        this.dialer = new Dialer(loop, connections, tls);
+        this.dialer = new Dialer(loop, connections);
         Tuning tuning = proxies.config().global().tuning();
         this.headLimits =
                 new HeadLimits(

@@ -124,9 +124,11 @@ public final class Stream implements SampleContext {
     public void continueFrom(ListenerRuntime accepting, Stream former) {
         open(accepting);
         client.copy(former.client);
-        variables.copySession(former.variables);
+        variables.takeSession(former.variables);
         tracked.takeOver(former.tracked);
         firstRequest = former.firstRequest;
+        boundToServer = former.boundToServer;
+        lastServer = former.lastServer == null ? null : former.lastServer.newest();
         former.close();
     }
 

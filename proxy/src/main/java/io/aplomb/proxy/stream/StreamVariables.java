@@ -100,8 +100,10 @@ public final class StreamVariables implements Variables {
         }
     }
 
-    void copySession(StreamVariables former) {
-        session.copyFrom(former.session);
+    /** Takes the store itself: streams of HTTP/2 that are under way share it. */
+    void takeSession(StreamVariables former) {
+        session = former.session;
+        former.sessionShared = true;
     }
 
     /** Variables of the session are those of another stream of the same connection. */

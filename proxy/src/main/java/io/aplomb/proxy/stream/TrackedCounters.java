@@ -39,7 +39,12 @@ public final class TrackedCounters implements StickTables {
     }
 
     private record Slot(Value key, TrackingTable table, TableEntry entry, Owner owner)
-            implements TrackedCounter {}
+            implements TrackedCounter {
+        void release() {
+            table.count(entry, TableDataType.CONN_CUR, -1);
+            table.release(entry);
+        }
+    }
 
     /** What the connection tracks counts this stream's requests too. */
     void shareSession(TrackedCounters carrier) {
@@ -55,6 +60,25 @@ public final class TrackedCounters implements StickTables {
     void takeOver(TrackedCounters former) {
         slots = former.slots;
         former.slots = new Slot[0];
+        for (int i = 0; i < slots.length; i++) {
+            Slot slot = slots[i];
+            slots[i] = slot == null ? null : inPresentTable(slot);
+        }
+    }
+
+    /** A reload that changes a table makes a new one, with all counters but {@code conn_cur}. */
+    private @Nullable Slot inPresentTable(Slot slot) {
+        TrackingTable table = world.table(slot.table.name());
+        if (table == slot.table) {
+            return slot;
+        }
+        slot.release();
+        TableEntry entry = table == null ? null : table.track(slot.key);
+        if (table == null || entry == null) {
+            return null;
+        }
+        table.count(entry, TableDataType.CONN_CUR, 1);
+        return new Slot(slot.key, table, entry, slot.owner);
     }
 
     /**
@@ -157,8 +181,7 @@ public final class TrackedCounters implements StickTables {
             Slot slot = slots[i];
             if (slot != null && (all || slot.owner == Owner.REQUEST)) {
                 if (slot.owner != Owner.CARRIER) {
-                    slot.table.count(slot.entry, TableDataType.CONN_CUR, -1);
-                    slot.table.release(slot.entry);
+                    slot.release();
                 }
                 slots[i] = null;
             }

@@ -585,6 +585,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     }
 
     @Override
+    public Entrance entrance() {
+        return entrance;
+    }
+
+    @Override
     public long number() {
         return isShown() ? stream.figures().requestCounter() : -1;
     }

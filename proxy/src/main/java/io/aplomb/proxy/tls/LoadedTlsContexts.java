@@ -62,8 +62,6 @@ public final class LoadedTlsContexts implements TlsContexts {
     private final List<TicketKeyFile> ticketKeyFiles = new CopyOnWriteArrayList<>();
     private final Map<String, List<FileStamp>> stamps;
     private volatile TlsFiles files;
-    private volatile @Nullable LoadedTlsContexts successor;
-
     private @Nullable CheckTls unverified;
 
     private LoadedTlsContexts(List<Bind> binds, TlsFileReader read, TlsTuning tuning) {
@@ -203,11 +201,6 @@ public final class LoadedTlsContexts implements TlsContexts {
             add(settings.offering(Server.Protocol.HTTP_1));
             add(settings.offering(Server.Protocol.HTTP_2));
         }
-    }
-
-    /** A reload: requests that waited through it reach servers that only the newer one knows. */
-    public void replacedBy(LoadedTlsContexts newer) {
-        successor = newer;
     }
 
     /**
@@ -372,9 +365,18 @@ public final class LoadedTlsContexts implements TlsContexts {
 
     @Override
     public ChannelHandler acceptedOn(Bind bind) {
+        return new HelloReader(sitesOf(bind), challenges);
+    }
+
+    @Override
+    public boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
+        return former instanceof LoadedTlsContexts loaded
+                && sitesOf(bind).admitsAs(loaded.sitesOf(formerBind));
+    }
+
+    private Sites sitesOf(Bind bind) {
         TlsServer settings = Check.present(bind.tls(), "TLS settings of a bind line");
-        return new HelloReader(
-                Check.present(ofBinds.get(settings), "TLS context of a bind line"), challenges);
+        return Check.present(ofBinds.get(settings), "TLS context of a bind line");
     }
 
     @Override
@@ -383,10 +385,7 @@ public final class LoadedTlsContexts implements TlsContexts {
             ByteBufAllocator allocator,
             String server,
             @Nullable String serverName) {
-        LoadedTlsContexts newer = successor;
-        if (newer != null && !ofServers.containsKey(settings)) {
-            return newer.connectingTo(settings, allocator, server, serverName);
-        }
+
         HeldContext context = Check.present(ofServers.get(settings), "TLS context of a server");
         String sent =
                 serverName != null && HOST_NAME.matcher(serverName).matches() ? serverName : null;

@@ -5,10 +5,13 @@ import io.aplomb.model.proxy.TlsTuning;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +27,20 @@ final class Sites {
     private final boolean strict;
     private final @Nullable GeneratedCertificates generated;
 
+    /** Files have changed at run time, so that not all its clients came in on the same terms. */
+    private final boolean termsChanged;
+
     private record Named(Site site, List<String> filters) {}
+
+    /** What a handshake asks of a client. */
+    private record Terms(
+            TlsServer.ClientVerification clients, TlsServer.Negotiation negotiation, Trust trust) {
+        static Terms of(Site site) {
+            Site.Plan plan = site.plan();
+            return new Terms(
+                    plan.settings().clients(), plan.settings().negotiation(), plan.trust());
+        }
+    }
 
     /**
      * @param former of the same line before files changed: sites that stay keep their sessions
@@ -45,6 +61,7 @@ final class Sites {
         if (defaults.isEmpty() && !strict) {
             throw new GeneralSecurityException("no certificate: 'ssl' needs 'crt FILE'");
         }
+        termsChanged = former != null && !admitsAs(former);
         if (former != null && former.generated != null && former.defaults.equals(defaults)) {
             generated = former.generated;
         } else if (settings.signer() == null || defaults.isEmpty()) {
@@ -78,6 +95,44 @@ final class Sites {
                 && site.plan().settings().equals(first.plan().settings())) {
             defaults.add(site);
         }
+    }
+
+    /**
+     * Whether all whom the former let in have met the terms of this one. Renewed certificates do
+     * not matter.
+     */
+    boolean admitsAs(Sites former) {
+        Set<Terms> terms = termsOf(byPlan.values());
+        if (former.termsChanged
+                || strict != former.strict
+                || !terms.equals(termsOf(former.byPlan.values()))) {
+            return false;
+        }
+        if (terms.size() == 1) {
+            return !strict || termsByName().entrySet().containsAll(former.termsByName().entrySet());
+        }
+        return termsOf(defaults).equals(termsOf(former.defaults))
+                && termsByName().equals(former.termsByName());
+    }
+
+    private static Set<Terms> termsOf(Collection<Site> sites) {
+        return sites.stream().map(Terms::of).collect(Collectors.toSet());
+    }
+
+    private Map<String, List<Map.Entry<List<String>, Terms>>> termsByName() {
+        Map<String, List<Map.Entry<List<String>, Terms>>> all = new HashMap<>();
+        byName.forEach(
+                (name, sites) ->
+                        all.put(
+                                name,
+                                sites.stream()
+                                        .map(
+                                                named ->
+                                                        Map.entry(
+                                                                named.filters,
+                                                                Terms.of(named.site)))
+                                        .toList()));
+        return all;
     }
 
     /** Null when the handshake is to be refused. */

@@ -12,7 +12,6 @@ import io.aplomb.proxy.net.Addresses;
 import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.net.Outbound;
-import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.proxy.net.Tracer;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
@@ -36,12 +35,10 @@ public final class Dialer {
 
     private final Loop loop;
     private final Connections connections;
-    private final TlsContexts tls;
 
-    public Dialer(Loop loop, Connections connections, TlsContexts tls) {
+    public Dialer(Loop loop, Connections connections) {
         this.loop = loop;
         this.connections = connections;
-        this.tls = tls;
     }
 
     /**
@@ -74,11 +71,17 @@ public final class Dialer {
         SslHandler ssl =
                 tlsClient == null
                         ? null
-                        : tls.connectingTo(
-                                tlsClient,
-                                loop.allocator(),
-                                server.backendRuntime().name() + "/" + server.name() + " " + remote,
-                                serverName(tlsClient, stream));
+                        : server.backendRuntime()
+                                .tls()
+                                .connectingTo(
+                                        tlsClient,
+                                        loop.allocator(),
+                                        server.backendRuntime().name()
+                                                + "/"
+                                                + server.name()
+                                                + " "
+                                                + remote,
+                                        serverName(tlsClient, stream));
         if (ssl != null) {
             connections.tlsOpened(channel);
         }

@@ -102,6 +102,10 @@ public final class Dispatch {
     private @Nullable ServerRuntime server;
     private @Nullable ServerRuntime previousServer;
     private boolean persistent;
+
+    /** Its client was admitted on former terms, and must not get to servers that are new. */
+    private boolean confined;
+
     private int attempts;
     private int replays;
     private final Hold hold;
@@ -134,6 +138,8 @@ public final class Dispatch {
     public void begin(BackendRuntime target) {
         Check.state(state == State.IDLE, "a dispatch is under way");
         backend = target;
+        BackendRuntime newer = target.successor();
+        confined = newer != null && stream.entrance().isClosed() && newer.reachesBeyond(target);
         previousServer = null;
         attempts = 0;
         replays = 0;
@@ -187,9 +193,14 @@ public final class Dispatch {
         return ruled >= 0 ? ruled : backend().part().retries();
     }
 
+    private @Nullable BackendRuntime successor() {
+        return confined ? null : backend().successor();
+    }
+
     /** Follows reloads: only the servers of the newest configuration are checked and steered. */
     private BackendRuntime newestBackend() {
-        for (BackendRuntime next = backend().successor(); next != null; next = next.successor()) {
+        BackendRuntime next = successor();
+        if (next != null) {
             backend = next;
             hold.moveTo(next);
         }
@@ -255,7 +266,7 @@ public final class Dispatch {
         }
         state = State.QUEUED;
         stream.server(given.server());
-        if (backend().successor() != null) {
+        if (successor() != null) {
             backend().sendWaitersBack(); // a reload came between the choice and the queue
         }
         if (hold.isInside()) {
@@ -281,7 +292,7 @@ public final class Dispatch {
 
     private void onSentBack(Place returned, int position) {
         if (returned == place && state == State.QUEUED) {
-            boolean reloaded = backend().successor() != null;
+            boolean reloaded = successor() != null;
             long leftMs = leftMs();
             if (!reloaded) {
                 previousServer = stream.serverRuntime();

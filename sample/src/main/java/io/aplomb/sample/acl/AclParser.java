@@ -228,6 +228,7 @@ public final class AclParser {
                     return false;
                 }
             }
+            set.loaded();
             return !method.takesNoPattern()
                     || patternsSeen
                     || add(set, new Word("", first.position()), null);

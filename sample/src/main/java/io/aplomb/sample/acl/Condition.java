@@ -19,10 +19,18 @@ public interface Condition {
     /** The same, telling apart what more input may still change. */
     Outcome test(SampleContext context);
 
-    /** The expressions it evaluates. */
-    Stream<SampleExpression> expressions();
+    /** The ACLs it tests, anonymous ones too. */
+    Stream<Acl> acls();
 
-    /** The words it was compiled from. */
+    /** The expressions it evaluates. */
+    default Stream<SampleExpression> expressions() {
+        return acls().flatMap(acl -> acl.criteria().stream()).map(Criterion::expression);
+    }
+
+    /** Whether it is turned around. */
+    boolean unless();
+
+    /** The words it was compiled from, without {@code if} or {@code unless}. */
     String source();
 
     /** What its expressions read. */
@@ -69,11 +77,8 @@ public interface Condition {
         }
 
         @Override
-        public Stream<SampleExpression> expressions() {
-            return groups.stream()
-                    .flatMap(List::stream)
-                    .flatMap(term -> term.acl().criteria().stream())
-                    .map(Criterion::expression);
+        public Stream<Acl> acls() {
+            return groups.stream().flatMap(List::stream).map(Term::acl);
         }
 
         @Override

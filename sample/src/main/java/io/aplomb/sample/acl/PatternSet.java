@@ -34,6 +34,7 @@ public final class PatternSet {
     private @Nullable Boolean map;
     private boolean listedAsMap;
     private boolean listedAsAcl;
+    private boolean edited;
     private int current;
     private int newest;
 
@@ -156,6 +157,7 @@ public final class PatternSet {
             new PatternView(this, view.method(), view.ignoresCase(), view.output()).add(entry);
         }
         entries.add(entry);
+        edited = true;
         if (version == current && first) {
             for (PatternView view : views) {
                 view.add(entry);
@@ -185,6 +187,7 @@ public final class PatternSet {
             }
         }
         entries.forEach(entry -> entry.set(value));
+        edited |= !entries.isEmpty();
         return !entries.isEmpty();
     }
 
@@ -193,6 +196,7 @@ public final class PatternSet {
         if (!shown().removeAll(pattern)) {
             return false;
         }
+        edited = true;
         for (PatternView view : views) {
             if (!view.remove(pattern)) {
                 arrange(view);
@@ -256,6 +260,26 @@ public final class PatternSet {
         return entries == null ? List.of() : entries.all();
     }
 
+    /** Whether it holds what a set of a former configuration has held all along. */
+    public boolean isSameAs(PatternSet former) {
+        return !former.isEdited() && content().equals(former.content());
+    }
+
+    /** What was added so far is the configuration's, and no edit. */
+    synchronized void loaded() {
+        edited = false;
+    }
+
+    private synchronized boolean isEdited() {
+        return edited;
+    }
+
+    private synchronized List<String> content() {
+        return shown().all().stream()
+                .map(entry -> networkOf(entry.pattern()) + "\n" + entry.text())
+                .toList();
+    }
+
     /** How many entries all versions have. */
     public synchronized int size() {
         return versions.values().stream().mapToInt(PatternEntries::size).sum();
@@ -266,6 +290,7 @@ public final class PatternSet {
     }
 
     private void arrange(PatternView view) {
+        edited = true;
         try {
             view.arrange(shown().firsts());
         } catch (BadPatternException impossible) {

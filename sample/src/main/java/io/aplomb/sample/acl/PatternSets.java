@@ -101,6 +101,11 @@ public final class PatternSets {
         return set;
     }
 
+    /** The sets that map converters use. */
+    public List<PatternSet> maps() {
+        return named.values().stream().filter(PatternSet::isMap).toList();
+    }
+
     /** The sets in use by their numbers: that of {@code -u}, else the next free one from 0. */
     public Map<Integer, PatternSet> numbered() {
         Map<Integer, PatternSet> all = new TreeMap<>(numbersGiven);

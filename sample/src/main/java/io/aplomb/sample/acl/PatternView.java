@@ -41,6 +41,11 @@ public final class PatternView {
     /** An entry and how its regular expression was found in the text. */
     public record RegexHit(PatternEntry entry, Matcher matcher) {}
 
+    /** Whose patterns it shows. */
+    public PatternSet set() {
+        return set;
+    }
+
     /** How samples are compared. */
     public MatchMethod method() {
         return method;
