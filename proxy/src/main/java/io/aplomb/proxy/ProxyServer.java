@@ -85,13 +85,13 @@ public final class ProxyServer {
             services.intake().prepare(config.logs().forwards());
             ProxyEngine engine =
                     ProxyEngine.start(
-                            new ProxyEngine.Plan(config, tls, services.listeners(config)),
+                            new ProxyEngine.Plan(config, tls, services.listeners(config, tls)),
                             services.engineOptions(),
                             inherited);
             names.applyTo(engine.proxies());
             saved.applyTo(engine.proxies(), services.nowMs());
             services.attach(engine);
-            services.use(config.logs());
+            services.use(config.logs(), tls);
             services.useCertificates(config, tls);
             HealthChecks checks = services.startChecks(config, tls);
             services.watchNames();
@@ -164,12 +164,12 @@ public final class ProxyServer {
         try {
             services.intake().prepare(next.logs().forwards());
             engine.reload(
-                    new ProxyEngine.Plan(next, tls, services.listeners(next)),
+                    new ProxyEngine.Plan(next, tls, services.listeners(next, tls)),
                     proxies -> {
                         names.applyTo(proxies);
                         saved.applyTo(proxies, services.nowMs());
                         services.use(tables);
-                        services.use(next.logs());
+                        services.use(next.logs(), tls);
                     });
         } catch (BindFailure failure) {
             services.intake().giveUp();

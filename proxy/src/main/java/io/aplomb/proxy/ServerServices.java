@@ -151,8 +151,8 @@ final class ServerServices
     }
 
     /** Takes up what a configuration does with lines; nothing here can fail. */
-    void use(LogServices services) {
-        logs.rings().use(services.allRings());
+    void use(LogServices services, LoadedTlsContexts certificates) {
+        logs.rings().use(services.allRings(), certificates::blocking);
         intake.use(services.forwards());
     }
 
@@ -171,7 +171,7 @@ final class ServerServices
     }
 
     /** Who listens beside the frontends of a configuration. */
-    List<ProxyEngine.Service> listeners(ProxyConfig config) {
+    List<ProxyEngine.Service> listeners(ProxyConfig config, LoadedTlsContexts certificates) {
         List<ProxyEngine.Service> all = new ArrayList<>(runtimeSockets(config.global()));
         for (PeersSection section : config.peers().values()) {
             if (section.bind() != null) {
@@ -180,6 +180,7 @@ final class ServerServices
         }
         intake.streams(
                 config.logs().forwards(),
+                certificates,
                 (bind, door) -> all.add(new ProxyEngine.Service(bind, door)));
         return all;
     }

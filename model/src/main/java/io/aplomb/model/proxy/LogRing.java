@@ -1,5 +1,6 @@
 package io.aplomb.model.proxy;
 
+import io.aplomb.base.SourcePosition;
 import io.aplomb.model.net.EndpointSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,14 @@ public record LogRing(
      *
      * @param octetCounting whether each line has its length in front (RFC 6587 section 3.4.1)
      *     instead of a line end
+     * @param tls null for plain TCP; else RFC 5425
+     * @param serverName for the SNI extension, null for none
      */
-    public record Receiver(String name, EndpointSpec endpoint, boolean octetCounting) {}
+    public record Receiver(
+            String name,
+            EndpointSpec endpoint,
+            boolean octetCounting,
+            @Nullable TlsClient tls,
+            @Nullable String serverName,
+            SourcePosition position) {}
 }

@@ -167,30 +167,21 @@ public final class LogDispatcher implements AutoCloseable {
             case Destination.Ring(String name) -> new RingSink(rings, name);
             case Destination.Descriptor(int number) -> new DescriptorSink(number);
             case Destination.Socket(EndpointSpec endpoint, boolean stream) ->
-                    switch (endpoint) {
-                        case EndpointSpec.Inet(var address, int port) ->
-                                inet(
-                                        address == null ? "127.0.0.1" : address.toString(),
-                                        port,
-                                        stream);
-                        case EndpointSpec.Host(String host, int port) -> inet(host, port, stream);
-                        case EndpointSpec.Unix(String path) -> unix(path, stream);
-                        case EndpointSpec.AbstractUnix(String path) -> unix("\0" + path, stream);
-                        case EndpointSpec.Descriptor(int number) -> new DescriptorSink(number);
-                    };
+                    stream && !(endpoint instanceof EndpointSpec.Descriptor)
+                            ? new StreamSink(endpoint)
+                            : datagrams(endpoint);
         };
     }
 
-    private static LogSink inet(String host, int port, boolean stream) {
-        return stream
-                ? new StreamSink(new StreamSink.Target.Inet(host, port))
-                : new DatagramSink(host, port);
-    }
-
-    private static LogSink unix(String path, boolean stream) {
-        return stream
-                ? new StreamSink(new StreamSink.Target.Unix(path))
-                : new UnixDatagramSink(path);
+    private static LogSink datagrams(EndpointSpec endpoint) {
+        return switch (endpoint) {
+            case EndpointSpec.Inet(var address, int port) ->
+                    new DatagramSink(address == null ? "127.0.0.1" : address.toString(), port);
+            case EndpointSpec.Host(String host, int port) -> new DatagramSink(host, port);
+            case EndpointSpec.Unix(String path) -> new UnixDatagramSink(path);
+            case EndpointSpec.AbstractUnix(String path) -> new UnixDatagramSink("\0" + path);
+            case EndpointSpec.Descriptor(int number) -> new DescriptorSink(number);
+        };
     }
 
     /** What {@code ring} sections keep. */

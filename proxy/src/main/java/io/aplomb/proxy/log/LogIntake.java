@@ -6,6 +6,7 @@ import io.aplomb.model.proxy.LogForward;
 import io.aplomb.proxy.net.Admission;
 import io.aplomb.proxy.net.BindFailure;
 import io.aplomb.proxy.net.Listeners;
+import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.proxy.runtime.Gauge;
 import java.io.IOException;
 import java.util.HashMap;
@@ -37,11 +38,13 @@ public final class LogIntake implements AutoCloseable {
     }
 
     /** Tells each address that is listened on with TCP, and who takes its connections. */
-    public void streams(List<LogForward> sections, BiConsumer<Bind, Admission> listen) {
+    public void streams(
+            List<LogForward> sections, TlsContexts tls, BiConsumer<Bind, Admission> listen) {
         for (LogForward section : sections) {
             Gauge senders = new Gauge();
-            Admission door = new SyslogDoor(section, senders, receiver(section));
-            section.binds().forEach(bind -> listen.accept(bind, door));
+            for (Bind bind : section.binds()) {
+                listen.accept(bind, new SyslogDoor(section, bind, tls, senders, receiver(section)));
+            }
         }
     }
 

@@ -91,7 +91,7 @@ final class LogQueue implements AutoCloseable {
         }
     }
 
-    /** The octets with their line end, which counts in the limit. */
+    /** The octets with their line end, which does not count in the limit. */
     private static byte[] line(StringBuilder builder, int maxLength) {
         byte[] octets = Octets.of(builder.append('\n').toString());
         if (octets.length <= maxLength + 1) {

@@ -3,10 +3,13 @@ package io.aplomb.proxy.log;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.aplomb.model.proxy.LogRing;
+import io.aplomb.model.proxy.TlsClient;
+import io.aplomb.proxy.tls.CheckTls;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the lines of a ring to one receiver, on a thread of its own. While the receiver is away the
@@ -26,17 +29,42 @@ final class RingSender implements AutoCloseable {
     private final AtomicLong missed = new AtomicLong();
     private volatile boolean closing;
 
-    RingSender(LogRing ring, LogRing.Receiver receiver, RingBuffer buffer, long from) {
+    RingSender(
+            LogRing ring,
+            LogRing.Receiver receiver,
+            RingBuffer buffer,
+            long from,
+            Rings.Contexts contexts) {
         this.receiver = receiver;
         this.buffer = buffer;
         this.next = from;
         this.link =
-                new StreamLink(receiver.endpoint(), ring.connectTimeoutMs(), ring.sendTimeoutMs());
+                new StreamLink(
+                        receiver.endpoint(),
+                        ring.connectTimeoutMs(),
+                        ring.sendTimeoutMs(),
+                        layer(receiver, contexts));
         this.thread =
                 Thread.ofPlatform()
                         .daemon()
                         .name("ring-" + ring.name() + "-" + receiver.name())
                         .unstarted(this::run);
+    }
+
+    private static StreamLink.@Nullable TlsLayer layer(
+            LogRing.Receiver receiver, Rings.Contexts contexts) {
+        TlsClient settings = receiver.tls();
+        if (settings == null) {
+            return null;
+        }
+        return socket -> {
+            CheckTls tls = contexts.of(settings);
+            if (tls == null) {
+                throw new IOException("the certificates for " + receiver.name() + " are gone");
+            }
+            return tls.over(
+                    socket, socket.getInetAddress().getHostAddress(), receiver.serverName());
+        };
     }
 
     void start() {

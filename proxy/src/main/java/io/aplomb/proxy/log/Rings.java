@@ -3,6 +3,8 @@ package io.aplomb.proxy.log;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.aplomb.model.proxy.LogRing;
+import io.aplomb.model.proxy.TlsClient;
+import io.aplomb.proxy.tls.CheckTls;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +16,18 @@ public final class Rings implements AutoCloseable {
 
     private volatile Map<String, Live> live = Map.of();
 
+    private volatile Contexts contexts = _ -> null;
+
     private record Live(LogRing config, RingBuffer buffer, List<RingSender> senders) {}
 
+    /** What receivers with {@code ssl} are spoken to with. Any thread. */
+    public interface Contexts {
+        @Nullable CheckTls of(TlsClient settings);
+    }
+
     /** Keeps the rings of a configuration from now on, and no others. */
-    public synchronized void use(List<LogRing> wanted) {
+    public synchronized void use(List<LogRing> wanted, Contexts tls) {
+        contexts = tls;
         Map<String, Live> next = new LinkedHashMap<>();
         for (LogRing ring : wanted) {
             Live former = live.get(ring.name());
@@ -37,7 +47,7 @@ public final class Rings implements AutoCloseable {
         live = next;
     }
 
-    private static Live started(LogRing ring, @Nullable Live former) {
+    private Live started(LogRing ring, @Nullable Live former) {
         RingBuffer buffer = former == null ? new RingBuffer(ring.sizeBytes()) : former.buffer;
         buffer.resize(ring.sizeBytes());
         String file = ring.backingFile();
@@ -51,7 +61,8 @@ public final class Rings implements AutoCloseable {
                     from = sender.position();
                 }
             }
-            RingSender sender = new RingSender(ring, receiver, buffer, from);
+            RingSender sender =
+                    new RingSender(ring, receiver, buffer, from, tls -> contexts.of(tls));
             sender.start();
             senders.add(sender);
         }
@@ -127,6 +138,6 @@ public final class Rings implements AutoCloseable {
     /** Sends what waits, for at most a second a receiver, and ends. */
     @Override
     public void close() {
-        use(List.of());
+        use(List.of(), contexts);
     }
 }

@@ -4,13 +4,18 @@ import io.aplomb.model.net.EndpointSpec;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +29,24 @@ final class StreamLink implements AutoCloseable {
     private final EndpointSpec endpoint;
     private final long connectTimeoutMs;
     private final long sendTimeoutMs;
+    private final @Nullable TlsLayer layer;
     private @Nullable SocketChannel channel;
+    private @Nullable SSLSocket secured;
+
+    /** Puts TLS over a connection. */
+    interface TlsLayer {
+        SSLSocket over(Socket connected) throws IOException;
+    }
 
     /**
      * @param sendTimeoutMs how long the other side may take nothing; 0 for no limit
      */
-    StreamLink(EndpointSpec endpoint, long connectTimeoutMs, long sendTimeoutMs) {
+    StreamLink(
+            EndpointSpec endpoint,
+            long connectTimeoutMs,
+            long sendTimeoutMs,
+            @Nullable TlsLayer layer) {
+        this.layer = layer;
         this.endpoint = endpoint;
         this.connectTimeoutMs = connectTimeoutMs;
         this.sendTimeoutMs = sendTimeoutMs;
@@ -42,7 +59,7 @@ final class StreamLink implements AutoCloseable {
      */
     void send(byte[] octets) throws IOException {
         SocketChannel open = channel;
-        if (open != null && hasEnded(open)) {
+        if (open != null && (secured == null ? hasEnded(open) : hasEnded(secured))) {
             close();
             open = null;
         }
@@ -51,7 +68,11 @@ final class StreamLink implements AutoCloseable {
                 open = connect();
                 channel = open;
             }
-            write(open, ByteBuffer.wrap(octets));
+            if (secured == null) {
+                write(open, ByteBuffer.wrap(octets));
+            } else {
+                write(open, secured, octets);
+            }
         } catch (IOException e) {
             close();
             throw e;
@@ -69,6 +90,34 @@ final class StreamLink implements AutoCloseable {
             return read < 0;
         } catch (IOException broken) {
             return true;
+        }
+    }
+
+    private static boolean hasEnded(SSLSocket open) {
+        try {
+            open.setSoTimeout(1);
+            return open.getInputStream().read(new byte[IGNORED_BYTES]) < 0;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
+    }
+
+    /** The JDK's TLS blocks: only closing the connection under it ends a write. */
+    private void write(SocketChannel under, SSLSocket open, byte[] octets) throws IOException {
+        CompletableFuture<Boolean> inTime = new CompletableFuture<>();
+        if (sendTimeoutMs > 0) {
+            var _ =
+                    inTime.orTimeout(sendTimeoutMs, TimeUnit.MILLISECONDS)
+                            .exceptionally(
+                                    _ -> {
+                                        Closing.quietly(under);
+                                        return false;
+                                    });
+        }
+        try {
+            open.getOutputStream().write(octets);
+        } finally {
+            inTime.complete(true);
         }
     }
 
@@ -99,7 +148,13 @@ final class StreamLink implements AutoCloseable {
             } else {
                 opened.socket().connect(address, Math.toIntExact(connectTimeoutMs));
             }
-            opened.configureBlocking(false);
+            if (layer == null) {
+                opened.configureBlocking(false);
+            } else {
+                secured = layer.over(opened.socket());
+                secured.setSoTimeout(Math.toIntExact(connectTimeoutMs));
+                secured.startHandshake();
+            }
             return opened;
         } catch (IOException e) {
             Closing.quietly(opened);
@@ -127,5 +182,6 @@ final class StreamLink implements AutoCloseable {
     public void close() {
         Closing.quietly(channel);
         channel = null;
+        secured = null;
     }
 }

@@ -1,11 +1,13 @@
 package io.aplomb.proxy.log;
 
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.LogForward;
 import io.aplomb.proxy.net.Admission;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.Listener;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.proxy.runtime.Gauge;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -27,6 +29,8 @@ final class SyslogDoor implements Admission {
     private static final long ASK_AGAIN_MS = 100;
 
     private final LogForward section;
+    private final Bind bind;
+    private final TlsContexts tls;
     private final Gauge senders;
     private final Consumer<String> messages;
 
@@ -34,8 +38,15 @@ final class SyslogDoor implements Admission {
      * @param senders those of all lines of the section
      * @param messages is given each message, without waiting
      */
-    SyslogDoor(LogForward section, Gauge senders, Consumer<String> messages) {
+    SyslogDoor(
+            LogForward section,
+            Bind bind,
+            TlsContexts tls,
+            Gauge senders,
+            Consumer<String> messages) {
         this.section = section;
+        this.bind = bind;
+        this.tls = tls;
         this.senders = senders;
         this.messages = messages;
     }
@@ -47,6 +58,9 @@ final class SyslogDoor implements Admission {
 
     @Override
     public void accepted(Listener listener, Channel connection, Loop loop) {
+        if (bind.tls() != null) {
+            connection.pipeline().addLast(tls.acceptedOn(bind));
+        }
         connection.pipeline().addLast(new Sender(loop));
         loop.adopt(connection);
     }

@@ -5,6 +5,7 @@ import io.aplomb.base.SourcePosition;
 import io.aplomb.model.proxy.AcmeCertificate;
 import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.CertificateSearch;
+import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.PeersSection;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.ProxyConfig;
@@ -94,6 +95,10 @@ public final class LoadedTlsContexts implements TlsContexts {
             if (proxy.backend() != null) {
                 proxy.backend().servers().forEach(server -> others.add(Other.of(server)));
             }
+        }
+        config.logs().forwards().forEach(section -> binds.addAll(section.binds()));
+        for (LogRing ring : config.logs().allRings()) {
+            ring.receivers().forEach(each -> others.add(new Other(each.tls(), each.position())));
         }
         for (PeersSection section : config.peers().values()) {
             if (section.bind() != null) {
@@ -410,6 +415,11 @@ public final class LoadedTlsContexts implements TlsContexts {
         TlsClient settings = server.anyTls();
         CheckTls own = settings == null ? null : ofChecks.get(settings);
         return own == null ? unverified() : own;
+    }
+
+    /** The same for others that block on a thread; null once a file of theirs was deleted. */
+    public @Nullable CheckTls blocking(TlsClient settings) {
+        return ofChecks.get(settings);
     }
 
     private synchronized CheckTls unverified() {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Check;
+import io.aplomb.base.SourcePosition;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.LogRing;
@@ -34,7 +35,7 @@ final class RingsTest {
 
     @Test
     void append_moreThanFits_keepsTheLast() throws InterruptedException {
-        rings.use(List.of(ring(6, List.of())));
+        rings.use(List.of(ring(6, List.of())), _ -> null);
 
         append("aaa", "bbb", "ccc");
 
@@ -46,7 +47,10 @@ final class RingsTest {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             IpAddress address = IpAddress.ofBytes(server.getInetAddress().getAddress());
             EndpointSpec endpoint = new EndpointSpec.Inet(address, server.getLocalPort());
-            rings.use(List.of(ring(100, List.of(new LogRing.Receiver("s", endpoint, true)))));
+            var receiver =
+                    new LogRing.Receiver(
+                            "s", endpoint, true, null, null, new SourcePosition("test", 1, 1));
+            rings.use(List.of(ring(100, List.of(receiver))), _ -> null);
 
             append("one");
             try (Socket first = server.accept()) {
@@ -62,10 +66,10 @@ final class RingsTest {
 
     @Test
     void reload_keepsWhatARingHolds() throws InterruptedException {
-        rings.use(List.of(ring(100, List.of())));
+        rings.use(List.of(ring(100, List.of())), _ -> null);
         append("before");
 
-        rings.use(List.of(ring(200, List.of())));
+        rings.use(List.of(ring(200, List.of())), _ -> null);
         append("after");
 
         assertThat(read()).isEqualTo("before\nafter\n");
@@ -76,9 +80,8 @@ final class RingsTest {
             throws IOException {
         Path file = Files.writeString(folder.resolve("ring"), "former");
         rings.use(
-                List.of(
-                        new LogRing(
-                                "r", "", Format.RAW, 99, 10, 1, 1, List.of(), file.toString())));
+                List.of(new LogRing("r", "", Format.RAW, 99, 10, 1, 1, List.of(), file.toString())),
+                _ -> null);
         append("aaa", "bbb", "ccc");
         rings.close();
         assertThat(Files.readString(file)).isEqualTo("c\n\0\nbbb\ncc");

@@ -11,6 +11,7 @@ import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses of lines, as far as they can be listened on or connected to. */
@@ -59,9 +60,14 @@ final class Addresses {
     /** All addresses of a {@code bind} line: a list, each with a port or a range of them. */
     static List<EndpointSpec> listening(Line line, Word word, @Nullable String unixPrefix)
             throws Refusal {
+        return listening(line, word, AddressParser.BIND, unixPrefix);
+    }
+
+    static List<EndpointSpec> listening(
+            Line line, Word word, Set<AddressParser.Rule> rules, @Nullable String unixPrefix)
+            throws Refusal {
         List<EndpointSpec> endpoints = new ArrayList<>();
-        List<Address> addresses =
-                line.value(word, text -> AddressParser.parseList(text, AddressParser.BIND));
+        List<Address> addresses = line.value(word, text -> AddressParser.parseList(text, rules));
         for (Address address : addresses) {
             EndpointSpec endpoint = usable(line, word, address).endpoint();
             if (endpoint instanceof EndpointSpec.Unix(String path) && unixPrefix != null) {

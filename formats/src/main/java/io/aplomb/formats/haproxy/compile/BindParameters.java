@@ -1,6 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.formats.haproxy.keyword.Scope;
+import io.aplomb.formats.haproxy.value.AddressParser;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
@@ -42,6 +43,14 @@ final class BindParameters {
         List<EndpointSpec> endpoints =
                 Addresses.listening(line, address, load.global().unixBindPrefix);
         return new BindDraft(address, endpoints, load.global());
+    }
+
+    /** The same for UDP. */
+    BindDraft ofDatagrams(Line line, Word address) throws Refusal {
+        return new BindDraft(
+                address,
+                Addresses.listening(line, address, AddressParser.DATAGRAM_BIND, null),
+                load.global());
     }
 
     void parameters(Line line, BindDraft bind) throws Refusal {

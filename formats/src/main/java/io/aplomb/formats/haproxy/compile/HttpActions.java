@@ -162,7 +162,7 @@ final class HttpActions {
         }
         line.oneOf("word", List.of("len", "id"));
         int length = line.integer("a length", 1, MAX_CAPTURE_CHARS);
-        if (!site.proxy().hasFrontend() || site.onResponse()) {
+        if ((!site.proxy().hasFrontend() && !site.proxy().isDefaults()) || site.onResponse()) {
             throw line.error(
                     line.keyword(),
                     "'capture ... len' needs a frontend's request",

@@ -9,10 +9,13 @@ import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.LogTarget;
+import io.aplomb.model.proxy.TlsClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** {@code ring} and {@code log-forward} sections (manual 3.9 and 3.10). */
@@ -28,8 +31,12 @@ final class LogSectionReader {
     private static final int SYSLOG_PORT = 514;
     private static final long CONNECT_TIMEOUT_MS = 5_000;
 
+    private static final Pattern CONSTANT_NAME =
+            Pattern.compile("str\\((\\p{Alnum}+(?:(?:\\.|-+)\\p{Alnum}+)*)\\)");
+
     private final Load load;
     private final Directives directives;
+    private final Registry<ServerDraft> tlsParameters = new Registry<>();
     private final Registry<RingDraft> rings = new Registry<>();
     private final Registry<LogForwardDraft> forwards = new Registry<>();
 
@@ -67,6 +74,7 @@ final class LogSectionReader {
     LogSectionReader(Load load, Directives directives) {
         this.load = load;
         this.directives = directives;
+        new ServerTlsParameters(load).register(tlsParameters);
         registerRing();
         registerForward();
     }
@@ -83,7 +91,7 @@ final class LogSectionReader {
                 "maxlen", (line, ring) -> ring.maxLength = line.integer("a length", 1, MAX_LENGTH));
         rings.on("backing-file", (line, ring) -> ring.backingFile = line.text("a file"));
         rings.on("size", LogSectionReader::size);
-        rings.on("server", LogSectionReader::receiver);
+        rings.on("server", this::receiver);
         rings.on("timeout connect", (line, ring) -> ring.connectTimeoutMs = line.timeMs("a time"));
         rings.on("timeout server", (line, ring) -> ring.sendTimeoutMs = line.timeMs("a time"));
     }
@@ -99,16 +107,59 @@ final class LogSectionReader {
         ring.sizeBytes = size;
     }
 
-    private static void receiver(Line line, RingDraft ring) throws Refusal {
+    private void receiver(Line line, RingDraft ring) throws Refusal {
         String name = line.text("a name");
         Word address = line.take("an address such as 192.0.2.1:514");
         EndpointSpec endpoint = Addresses.log(line, address).endpoint();
         boolean octetCounting = false;
-        if (line.hasNext()) {
-            line.oneOf("parameter of a server in a ring", List.of("log-proto"));
-            octetCounting = isOctetCounting(line);
+        String serverName = null;
+        ServerDraft server = new ServerDraft();
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            Handler<ServerDraft> ofTls = tlsParameters.named(word.text());
+            if (word.is("log-proto")) {
+                octetCounting = isOctetCounting(line);
+            } else if (word.is("sni")) {
+                serverName = constantName(line);
+            } else if (ofTls != null) {
+                ofTls.read(line, server);
+            } else {
+                throw line.error(
+                        word,
+                        "'%s' is not available for the server of a ring".formatted(word.text()),
+                        "'log-proto' and the parameters of TLS are");
+            }
         }
-        ring.receivers.add(new LogRing.Receiver(name, withSyslogPort(endpoint), octetCounting));
+        TlsClient tls = server.tls.enabled ? server.tls.build(load.global().tls()) : null;
+        if (tls != null && tls.verify() && tls.caFile() == null) {
+            throw line.error(
+                    address,
+                    "the certificate of server '%s' is to be verified, but no 'ca-file' is given"
+                            .formatted(name),
+                    "add 'ca-file FILE', or 'verify none' where the network is trusted");
+        }
+        if (tls != null && endpoint instanceof EndpointSpec.Unix) {
+            throw line.error(address, "a ring speaks TLS over TCP only");
+        }
+        ring.receivers.add(
+                new LogRing.Receiver(
+                        name,
+                        withSyslogPort(endpoint),
+                        octetCounting,
+                        tls,
+                        serverName,
+                        address.position()));
+    }
+
+    /** There is no request that it could be taken from. */
+    private static String constantName(Line line) throws Refusal {
+        Word word = line.take("a name such as str(logs.example.org)");
+        Matcher constant = CONSTANT_NAME.matcher(word.text());
+        if (!constant.matches()) {
+            throw line.error(
+                    word, "'sni' in a ring needs a fixed host name", "write: sni str(NAME)");
+        }
+        return constant.group(1);
     }
 
     /** {@code log-proto} on a server that is not a ring's. */
@@ -153,8 +204,7 @@ final class LogSectionReader {
                 });
         forwards.on("bind", (line, forward) -> forward.binds.add(plain(line, binds.read(line))));
         forwards.on(
-                "dgram-bind",
-                (line, forward) -> forward.datagramBinds.add(datagrams(line, binds.read(line))));
+                "dgram-bind", (line, forward) -> forward.datagramBinds.add(datagrams(line, binds)));
         forwards.on(
                 "maxconn",
                 (line, forward) -> forward.maxConn = line.integer("a number", 1, MAX_CONNECTIONS));
@@ -167,16 +217,22 @@ final class LogSectionReader {
     }
 
     private static BindDraft plain(Line line, BindDraft bind) throws Refusal {
-        if (bind.tls.enabled || bind.acceptProxy) {
+        if (bind.acceptProxy) {
             throw line.error(
                     bind.addressAt,
-                    "'log-forward' with TLS or the PROXY protocol is not available",
-                    "take the lines with a 'listen' in mode tcp that ends TLS, and send them here");
+                    "'log-forward' with the PROXY protocol is not available",
+                    "take the lines with a 'listen' in mode tcp that accepts it, and send them here");
         }
         return bind;
     }
 
-    private static BindDraft datagrams(Line line, BindDraft bind) throws Refusal {
+    private static BindDraft datagrams(Line line, BindParameters parameters) throws Refusal {
+        Word address = line.take("an address such as :514");
+        BindDraft bind = parameters.ofDatagrams(line, address);
+        parameters.parameters(line, bind);
+        if (bind.tls.enabled) {
+            throw line.error(address, "there is no TLS over UDP", "write 'bind' for TCP");
+        }
         for (EndpointSpec endpoint : bind.endpoints) {
             if (!(endpoint instanceof EndpointSpec.Inet || endpoint instanceof EndpointSpec.Host)) {
                 throw line.error(

@@ -12,6 +12,7 @@ import io.aplomb.model.proxy.PeersSection.Peer;
 import io.aplomb.model.proxy.StickTableSpec;
 import io.aplomb.model.proxy.TlsClient;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,10 @@ final class PeersReader {
 
     void read(Section section) {
         Draft draft = new Draft(section, localPeer());
-        for (Statement statement : section.statements()) {
+        // The server line of this machine has no address: it may stand before its bind line.
+        Comparator<Statement> bindsFirst =
+                Comparator.comparing(each -> !each.words().getFirst().text().endsWith("bind"));
+        for (Statement statement : section.statements().stream().sorted(bindsFirst).toList()) {
             directives.read(section, statement, registry, draft);
         }
         boolean twice = load.shared().peers.put(section.name(), draft.build(load.global())) != null;

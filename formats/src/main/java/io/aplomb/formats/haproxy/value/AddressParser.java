@@ -33,6 +33,10 @@ public final class AddressParser {
     public static final Set<Rule> BIND =
             EnumSet.of(Rule.PORT_MANDATORY, Rule.PORT_RANGE, Rule.NAME);
 
+    /** {@code dgram-bind}. */
+    public static final Set<Rule> DATAGRAM_BIND =
+            EnumSet.of(Rule.PORT_MANDATORY, Rule.PORT_RANGE, Rule.NAME, Rule.DATAGRAM);
+
     /** {@code server}. */
     public static final Set<Rule> SERVER = EnumSet.of(Rule.PORT_OFFSET, Rule.NAME);
 
