@@ -16,6 +16,7 @@ import io.aplomb.model.proxy.Resolvers;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.proxy.acme.CertificateRenewals;
+import io.aplomb.proxy.admin.Diagnosis;
 import io.aplomb.proxy.admin.MasterControl;
 import io.aplomb.proxy.admin.RuntimeCommands;
 import io.aplomb.proxy.admin.RuntimeSocket;
@@ -56,6 +57,9 @@ import io.aplomb.proxy.stream.TrackingTable;
 import io.aplomb.proxy.tls.FileWatch;
 import io.aplomb.proxy.tls.LoadedTlsContexts;
 import io.aplomb.proxy.tls.TlsCommands;
+import io.aplomb.proxy.trace.Trace;
+import io.aplomb.proxy.trace.TraceSource;
+import io.aplomb.proxy.trace.Traces;
 import io.aplomb.sample.facts.Payload;
 import io.aplomb.sample.facts.UserLists;
 import java.time.Instant;
@@ -81,6 +85,7 @@ final class ServerServices
     private static final long US_PER_MS = 1_000;
     private static final int ERROR_LEVEL = 3;
     private static final int WARNING_LEVEL = 4;
+    private static final int INFO_LEVEL = 6;
     private static final String DEFAULT_TAG = "haproxy";
 
     /** Shown as the release date by {@code show info}. */
@@ -90,6 +95,7 @@ final class ServerServices
     private final Clock clock;
     private final LogDispatcher logs;
     private final RequestLog requestLog;
+    private final Traces traces = new Traces(this::debug);
     private final LogIntake intake;
     private final Tables tables;
     private final Peers peers;
@@ -310,6 +316,15 @@ final class ServerServices
                         () -> Check.present(renewals, "renewals of certificates"),
                         peers::show,
                         logs.rings(),
+                        new Diagnosis(
+                                traces,
+                                line ->
+                                        logs.log(
+                                                steered.proxies().config().global().logTargets(),
+                                                INFO_LEVEL,
+                                                wallUs(),
+                                                line),
+                                () -> steered.loops().all()),
                         () -> Check.present(changes, "changes of servers"),
                         options.version()));
     }
@@ -373,11 +388,13 @@ final class ServerServices
     @Override
     public void begun(Stream stream) {
         requestLog.begun(stream);
+        traces.begun(stream);
     }
 
     @Override
     public void log(Stream stream) {
         requestLog.ended(stream);
+        traces.ended(stream);
     }
 
     @Override
@@ -506,6 +523,12 @@ final class ServerServices
 
         Events(ProxyEngine running) {
             this.running = running;
+        }
+
+        @Override
+        public @Nullable Trace trace() {
+            Trace trace = traces.of(TraceSource.CHECK);
+            return trace.isOn() ? trace : null;
         }
 
         @Override

@@ -192,7 +192,7 @@ class HealthChecksTest {
                     .contains("Socket error, info: \"General socket error (Connection refused)\"");
             ServerRuntime server = server(proxies, "app/s");
             assertThat(server.backendRuntime().read(server, ServerHealth::check).last().status())
-                    .isEqualTo(CheckStatus.L4_CONNECTION);
+                    .isEqualTo(CheckStatus.SOCKET_ERROR);
         }
     }
 

@@ -1,28 +1,20 @@
 package io.aplomb.proxy.acme;
 
-import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.proxy.HttpClientSettings;
-import io.aplomb.model.proxy.Resolvers;
-import io.aplomb.proxy.dns.BlockingLookup;
+import io.aplomb.proxy.httpclient.Connector;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,8 +32,6 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResolvingTunnel.class);
 
-    private static final int HTTPS_PORT = 443;
-    private static final int CONNECT_MS = 4_000;
     private static final int IDLE_MS = 60_000;
     private static final int MAX_HEAD_BYTES = 4_096;
     private static final int END_OF_HEAD = 0x0d0a0d0a;
@@ -101,7 +91,7 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
 
     private void serve(Socket client, URI target) {
         try (client;
-                Socket server = connect(target)) {
+                Socket server = new Connector(settings).connect(target)) {
             client.setSoTimeout(IDLE_MS);
             skipHead(client.getInputStream());
             client.getOutputStream()
@@ -132,47 +122,5 @@ final class ResolvingTunnel extends ProxySelector implements AutoCloseable {
         } catch (IOException ended) {
             // The HTTP client reports it if it still waits for something.
         }
-    }
-
-    private Socket connect(URI target) throws IOException {
-        IOException last = new UnknownHostException("no address is known");
-        for (InetAddress address :
-                inOrder(
-                        addresses(target.getHost()),
-                        Objects.requireNonNullElse(settings.prefersV4(), false))) {
-            Socket socket = new Socket();
-            try {
-                socket.connect(
-                        new InetSocketAddress(
-                                address, target.getPort() < 0 ? HTTPS_PORT : target.getPort()),
-                        CONNECT_MS);
-                return socket;
-            } catch (IOException failure) {
-                socket.close();
-                last = failure;
-            }
-        }
-        throw last;
-    }
-
-    /** Those of the preferred family first. */
-    static List<InetAddress> inOrder(List<InetAddress> addresses, boolean prefersV4) {
-        return addresses.stream()
-                .sorted(
-                        Comparator.comparing(
-                                address -> (address instanceof Inet4Address) != prefersV4))
-                .toList();
-    }
-
-    private List<InetAddress> addresses(String host) throws UnknownHostException {
-        Resolvers section = settings.resolvers();
-        if (section == null || host.startsWith("[") || IpAddress.parse(host) != null) {
-            return List.of(InetAddress.getAllByName(host));
-        }
-        List<InetAddress> found = new ArrayList<>();
-        for (IpAddress address : BlockingLookup.addresses(section, host)) {
-            found.add(InetAddress.getByAddress(address.toBytes()));
-        }
-        return found;
     }
 }

@@ -1,8 +1,7 @@
 package io.aplomb.proxy.acme;
 
 import io.aplomb.model.proxy.HttpClientSettings;
-import io.aplomb.proxy.tls.TrustedAuthorities;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.aplomb.proxy.httpclient.Connector;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
@@ -17,15 +16,7 @@ final class TrustingProvider extends GenericAcmeProvider {
     private final SSLContext tls;
 
     TrustingProvider(HttpClientSettings client) throws IOException, GeneralSecurityException {
-        if (client.verifies()) {
-            this.tls =
-                    client.caFile() == null
-                            ? SSLContext.getDefault()
-                            : TrustedAuthorities.context(client.caFile());
-        } else {
-            this.tls = SSLContext.getInstance("TLS");
-            tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        }
+        this.tls = new Connector(client).tls();
     }
 
     @Override

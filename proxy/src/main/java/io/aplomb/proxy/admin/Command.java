@@ -44,6 +44,10 @@ enum Command {
     COMMIT_SSL_CA("commit ssl ca-file", "commit ssl ca-file <cafile>", "commit a CA file"),
     COMMIT_SSL_CERT("commit ssl cert", "commit ssl cert <certfile>", "commit a certificate file"),
     COMMIT_SSL_CRL("commit ssl crl-file", "commit ssl crl-file <crlfile>", "commit a CRL file"),
+    DEBUG_DELAY("debug dev delay", "debug dev delay  [ms]", "sleep this long"),
+    DEBUG_LOG("debug dev log", "debug dev log    [msg] ...", "send this msg to global logs"),
+    DEBUG_LOOP("debug dev loop", "debug dev loop   [ms]", "loop this long"),
+    DEBUG_WRITE("debug dev write", "debug dev write  [size]", "write that many bytes in return"),
     DEL_ACL("del acl", "del acl <acl> [<key>|#<ref>]", "delete acl entries matching <key>"),
     DEL_BACKEND("del backend", "del backend <bk>", "remove an unpublished backend"),
     DEL_MAP("del map", "del map <map> [<key>|#<ref>]", "delete map entries matching <key>"),
@@ -92,6 +96,7 @@ enum Command {
             "report the keys and values matching a sample for a map"),
     GET_VAR("get var", "get var <name>", "retrieve contents of a process-wide variable"),
     GET_WEIGHT("get weight", "get weight <bk>/<srv>", "report a server's current weight"),
+    HTTP_CLIENT("httpclient", "httpclient <method> <URI>", "launch an HTTP request"),
     NEW_SSL_CA(
             "new ssl ca-file",
             "new ssl ca-file <cafile>",
@@ -253,11 +258,13 @@ enum Command {
             "show table",
             "show table <table> [<filter>]*",
             "report table usage stats or dump this table's contents (filter: data/key)"),
+    SHOW_TASKS("show tasks", "show tasks", "show running tasks"),
     SHOW_THREADS("show threads", "show threads", "show some threads debugging information"),
     SHOW_TLS_KEYS(
             "show tls-keys",
             "show tls-keys [id|*]",
             "show tls keys references or dump tls ticket keys when id specified"),
+    SHOW_TRACE("show trace", "show trace [<module>]", "show live tracing state"),
     SHOW_VERSION("show version", "show version", "show version of the current process"),
     SHUTDOWN_FRONTEND(
             "shutdown frontend", "shutdown frontend <frontend>", "stop a specific frontend"),
@@ -266,6 +273,10 @@ enum Command {
             "shutdown sessions server",
             "shutdown sessions server <bk>/<srv>",
             "kill sessions on a server"),
+    TRACE(
+            "trace",
+            "trace [<module>|0] [cmd [args...]]",
+            "manage live tracing (empty to list, 0 to stop all)"),
     UNPUBLISH_BACKEND(
             "unpublish backend",
             "unpublish backend <bk>",
@@ -295,9 +306,9 @@ enum Command {
         return line.size() >= words.size() && line.subList(0, words.size()).equals(words);
     }
 
-    /** Whether the line begins as this command does. */
-    boolean beginsAs(List<String> line) {
-        return !line.isEmpty() && words.getFirst().equals(line.getFirst());
+    /** Whether it takes {@code expert-mode on}. */
+    boolean isForExperts() {
+        return this == HTTP_CLIENT || words.getFirst().equals("debug");
     }
 
     /** Whether {@code help} shows it whatever was asked. */

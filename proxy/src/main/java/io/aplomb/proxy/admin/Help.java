@@ -1,61 +1,62 @@
 package io.aplomb.proxy.admin;
 
+import static io.aplomb.proxy.admin.CommandSyntax.word;
+
+import io.aplomb.base.Suggestions;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What {@code help} and an unknown command are answered. */
 final class Help {
-
-    private static final String TRACE =
-            "log to a ring and follow it with 'show events RING -w'; see 'show errors'";
-
-    /** HAProxy's commands about its own insides, and what to do here. */
-    private static final Map<String, String> FOREIGN =
-            Map.of(
-                    "trace",
-                    TRACE,
-                    "show trace",
-                    TRACE,
-                    "show tasks",
-                    "see 'show threads' and 'show sess'",
-                    "debug",
-                    "see 'jcmd PID help'",
-                    "httpclient",
-                    "use curl");
-
     private Help() {}
 
-    static String about(List<String> words) {
+    static String about(List<String> words, CommandSession session) {
         return "The following commands are valid at this level:\n"
-                + list(command -> words.isEmpty() || command.beginsAs(words));
+                + list(nearest(words, offered(session)));
     }
 
-    static String unknown(List<String> words) {
-        String line = String.join(" ", words) + " ";
-        for (Map.Entry<String, String> each : FOREIGN.entrySet()) {
-            if (line.startsWith(each.getKey() + " ")) {
-                return "'%s' is about a part of HAProxy that Aplomb does not have: %s.\n"
-                        .formatted(each.getKey(), each.getValue());
-            }
-        }
-        boolean similar =
-                java.util.Arrays.stream(Command.values())
-                        .anyMatch(command -> command.beginsAs(words));
-        return similar
-                ? "Unknown command, but maybe one of the following ones is a better match:\n"
-                        + list(command -> command.beginsAs(words))
-                : "Unknown command. Please enter one of the following commands only:\n"
-                        + list(_ -> true);
+    static String unknown(List<String> words, CommandSession session) {
+        List<Command> all = offered(session);
+        List<Command> near = nearest(words, all);
+        return (near.equals(all)
+                        ? "Unknown command. Please enter one of the following commands only:\n"
+                        : "Unknown command, but maybe one of the following ones is a better match:\n")
+                + list(near);
     }
 
-    private static String list(Predicate<Command> wanted) {
-        StringBuilder out = new StringBuilder();
-        for (Command command : Command.values()) {
-            if (command.isAlwaysShown() || wanted.test(command)) {
-                out.append(command.helpLine());
+    private static List<Command> offered(CommandSession session) {
+        return Stream.of(Command.values())
+                .filter(each -> !each.isForExperts() || session.isIn(Command.EXPERT_MODE))
+                .toList();
+    }
+
+    /**
+     * Word by word those that go on as the line does, slips of the finger allowed, as long as any
+     * does.
+     */
+    private static List<Command> nearest(List<String> line, List<Command> all) {
+        List<Command> left = all;
+        for (int i = 0; i < line.size(); i++) {
+            int at = i;
+            Map<String, List<Command>> byWord =
+                    left.stream().collect(Collectors.groupingBy(each -> word(each.words(), at)));
+            Optional<List<Command>> meant =
+                    Suggestions.nearest(line.get(i), byWord.keySet()).map(byWord::get);
+            if (meant.isEmpty()) {
+                break;
             }
+            left = meant.get();
         }
-        return out.toString();
+        return left;
+    }
+
+    private static String list(List<Command> wanted) {
+        return Stream.of(Command.values())
+                .filter(each -> each.isAlwaysShown() || wanted.contains(each))
+                .map(Command::helpLine)
+                .collect(Collectors.joining());
     }
 }

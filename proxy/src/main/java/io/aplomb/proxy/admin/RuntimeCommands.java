@@ -5,6 +5,7 @@ import io.aplomb.model.proxy.StatsSocket.Level;
 import io.aplomb.proxy.acme.CertificateRenewals;
 import io.aplomb.proxy.change.ServerChanges;
 import io.aplomb.proxy.dns.NameServerFigures;
+import io.aplomb.proxy.httpclient.SingleRequest;
 import io.aplomb.proxy.log.Rings;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.FrontendRuntime;
@@ -71,6 +72,7 @@ public final class RuntimeCommands {
             Supplier<CertificateRenewals> renewals,
             Function<List<String>, String> peers,
             Rings rings,
+            Diagnosis diagnosis,
             Supplier<ServerChanges> changes,
             String version) {}
 
@@ -147,7 +149,7 @@ public final class RuntimeCommands {
                 return Severities.mark(command, answer, session.severityOutput());
             }
         }
-        return Help.unknown(line);
+        return Severities.mark(Command.HELP, Help.unknown(line, session), session.severityOutput());
     }
 
     /** Callers speak UTF-8, while what is compared with traffic has one character an octet. */
@@ -160,6 +162,9 @@ public final class RuntimeCommands {
 
     private String attempt(
             Command command, List<String> rest, @Nullable String payload, CommandSession session) {
+        if (command.isForExperts() && !session.isIn(Command.EXPERT_MODE)) {
+            return "This command is restricted to expert mode only.\n";
+        }
         try {
             return session.isAtLeast(needed(command))
                     ? run(command, rest, payload, session)
@@ -209,8 +214,8 @@ public final class RuntimeCommands {
                     Level.USER;
             case SHOW_SSL_CA, SHOW_SSL_CERT, SHOW_SSL_CRL, SHOW_SSL_OCSP -> Level.OPERATOR;
             case SHOW_ENV, SHOW_ERRORS, SHOW_SESS, CLEAR_COUNTERS -> Level.OPERATOR;
-            case SET_SEVERITY_OUTPUT, SHOW_CLI_SOCKETS, SHOW_POOLS -> Level.USER;
-            case CLEAR_TABLE, SET_TABLE -> Level.OPERATOR;
+            case SET_SEVERITY_OUTPUT, SHOW_TRACE, SHOW_CLI_SOCKETS, SHOW_POOLS -> Level.USER;
+            case CLEAR_TABLE, SET_TABLE, TRACE -> Level.OPERATOR;
             case OPERATOR, GET_VAR, SET_VAR, SHOW_STARTUP_LOGS -> Level.OPERATOR;
             case SHOW_ACTIVITY, SHOW_FD, SHOW_LIBS, SHOW_THREADS -> Level.OPERATOR;
             default -> Level.ADMIN;
@@ -296,6 +301,24 @@ public final class RuntimeCommands {
             case SHOW_PROFILING -> ProfilingCommands.show(around.process().profiles(), rest);
             case SHOW_STARTUP_LOGS -> startupLogs;
             case SHOW_THREADS -> MachineText.threads();
+            default -> ofDiagnosis(command, rest, payload);
+        };
+    }
+
+    private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
+            throws RefusedChangeException {
+        TraceCommands traces = new TraceCommands(around.diagnosis().traces(), around.rings());
+        DebugCommands debug = new DebugCommands(around.diagnosis());
+        return switch (command) {
+            case TRACE -> traces.trace(rest);
+            case SHOW_TRACE -> traces.show(rest);
+            case SHOW_TASKS -> debug.tasks();
+            case DEBUG_DELAY -> DebugCommands.delay(rest);
+            case DEBUG_LOG -> debug.log(rest);
+            case DEBUG_LOOP -> debug.loop(rest);
+            case DEBUG_WRITE -> DebugCommands.write(rest);
+            case HTTP_CLIENT ->
+                    SingleRequest.run(around.running().get().config().httpClient(), rest, payload);
             default -> ofChange(command, rest, payload);
         };
     }
@@ -361,7 +384,7 @@ public final class RuntimeCommands {
                 return session.level().name().toLowerCase(java.util.Locale.ROOT) + "\n";
             }
             case HELP -> {
-                return Help.about(rest);
+                return Help.about(rest, session);
             }
             case SET_TIMEOUT -> {
                 return setTimeout(rest, session);

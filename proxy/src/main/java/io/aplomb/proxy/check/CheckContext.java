@@ -17,7 +17,6 @@ import io.aplomb.sample.facts.LogFacts;
 import io.aplomb.sample.facts.Payload;
 import io.aplomb.sample.facts.ProcessFacts;
 import io.aplomb.sample.facts.ProxyFacts;
-import io.aplomb.sample.facts.ServerFacts;
 import io.aplomb.sample.facts.StickTables;
 import io.aplomb.sample.facts.TableView;
 import io.aplomb.sample.facts.TrackedCounter;
@@ -171,7 +170,7 @@ final class CheckContext implements SampleContext {
     }
 
     @Override
-    public ServerFacts server() {
+    public ServerRuntime server() {
         return server;
     }
 

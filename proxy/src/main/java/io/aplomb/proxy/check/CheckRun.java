@@ -8,7 +8,11 @@ import io.aplomb.proxy.check.Conversation.Finding;
 import io.aplomb.proxy.health.CheckResult;
 import io.aplomb.proxy.health.CheckStatus;
 import io.aplomb.proxy.net.BlockingDialer;
+import io.aplomb.proxy.trace.Trace;
+import io.aplomb.proxy.trace.TraceSource.Event;
 import io.aplomb.proxy.upstream.ProxyProtocol;
+import io.aplomb.sample.Octets;
+import io.aplomb.sample.facts.Payload;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
@@ -22,6 +26,7 @@ final class CheckRun {
     private final CheckPlan plan;
     private final CheckContext context;
     private final BlockingDialer dialer;
+    private final @Nullable Trace trace;
     private final long startNs = System.nanoTime();
     private final boolean scripted;
     private @Nullable CheckConnection connection;
@@ -30,7 +35,8 @@ final class CheckRun {
     /** The result if no further step follows. */
     private Finding last = new Finding(CheckStatus.UNKNOWN, 0, "");
 
-    CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer) {
+    CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
+        this.trace = trace;
         this.plan = plan;
         this.context = context;
         this.dialer = dialer;
@@ -57,24 +63,47 @@ final class CheckRun {
             StepText text =
                     new StepText(
                             number, step.comment() == null ? comment : step.comment(), scripted);
-            switch (step) {
-                case CheckStep.Comment _ -> {}
-                case CheckStep.SetVariable set -> {
-                    context.apply(set);
-                    last = new Finding(last.status(), 0, last.info());
-                }
-                case CheckStep.Connect connect -> connect(connect, text);
-                case CheckStep.Send _, CheckStep.SendFormat _, CheckStep.HttpSend _ -> {
-                    conversation().send(step);
-                    last = new Finding(CheckStatus.L7_OK, 0, text.success());
-                }
-                case CheckStep.Expect expect -> expect(expect, text);
+            try {
+                perform(step, text);
+            } finally {
+                trace(step, number);
             }
             if (!(step instanceof CheckStep.Expect)) {
                 comment = step instanceof CheckStep.Comment ? step.comment() : null;
             }
         }
         conversation();
+    }
+
+    private void perform(CheckStep step, StepText text) throws CheckFailure {
+        switch (step) {
+            case CheckStep.Comment _ -> {}
+            case CheckStep.SetVariable set -> {
+                context.apply(set);
+                last = new Finding(last.status(), 0, last.info());
+            }
+            case CheckStep.Connect connect -> connect(connect, text);
+            case CheckStep.Send _, CheckStep.SendFormat _, CheckStep.HttpSend _ -> {
+                conversation().send(step);
+                last = new Finding(CheckStatus.L7_OK, 0, text.success());
+            }
+            case CheckStep.Expect expect -> expect(expect, text);
+        }
+    }
+
+    private void trace(CheckStep step, int number) {
+        if (trace != null) {
+            Payload got = step instanceof CheckStep.Expect ? context.responsePayload() : null;
+            trace.report(
+                    Event.PROGRESS,
+                    Trace.Level.PROTO,
+                    new TracedCheck(
+                            context.server(),
+                            ", step %d after %dms".formatted(number, elapsedMs()),
+                            got == null
+                                    ? ""
+                                    : ", received: " + Octets.text(got.slice(0, got.length()))));
+        }
     }
 
     private void expect(CheckStep.Expect step, StepText text) throws CheckFailure {

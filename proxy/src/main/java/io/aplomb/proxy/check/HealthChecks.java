@@ -13,6 +13,7 @@ import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.ProcessVariables;
 import io.aplomb.proxy.tls.CheckTls;
+import io.aplomb.proxy.trace.Trace;
 import io.aplomb.sample.facts.ProcessFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -169,6 +170,10 @@ public final class HealthChecks implements AutoCloseable {
         monitors.values().forEach(ServerMonitor::close);
         agents.values().forEach(AgentMonitor::close);
         dialer.close();
+    }
+
+    @Nullable Trace trace() {
+        return events.trace();
     }
 
     BlockingDialer dialer() {

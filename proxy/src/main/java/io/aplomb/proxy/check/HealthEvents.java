@@ -2,6 +2,8 @@ package io.aplomb.proxy.check;
 
 import io.aplomb.proxy.runtime.HealthOutcome;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import io.aplomb.proxy.trace.Trace;
+import org.jspecify.annotations.Nullable;
 
 /** What the health of servers makes others do. Called on any thread but event loops. */
 public interface HealthEvents {
@@ -11,6 +13,11 @@ public interface HealthEvents {
 
     /** A line for the logs of the server's backend; this one on event loops too. */
     void log(ServerRuntime server, HealthOutcome.Line line);
+
+    /** Where checks report what they do, null while nobody traces them. */
+    default @Nullable Trace trace() {
+        return null;
+    }
 
     /** Closes the sessions now on this server. */
     void shutdownSessions(ServerRuntime server);

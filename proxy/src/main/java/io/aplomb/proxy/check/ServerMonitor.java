@@ -11,6 +11,8 @@ import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.runtime.TrafficObserver;
 import io.aplomb.proxy.tls.CheckTls;
+import io.aplomb.proxy.trace.Trace;
+import io.aplomb.proxy.trace.TraceSource.Event;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -71,6 +73,14 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
                     return health;
                 });
         CheckResult result = run();
+        Trace trace = checks.trace();
+        if (trace != null) {
+            boolean failed = result.status().isFailure();
+            trace.report(
+                    failed ? Event.ERROR : Event.END,
+                    failed ? Trace.Level.ERROR : Trace.Level.USER,
+                    new TracedCheck(server, result.logText(), ""));
+        }
         if (!repetition.isClosed()) {
             checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
         }
@@ -91,7 +101,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
             CheckContext context =
                     new CheckContext(
                             server, checks.process(), checks.proxies(), checks.variables());
-            return new CheckRun(plan, context, checks.dialer()).run();
+            return new CheckRun(plan, context, checks.dialer(), checks.trace()).run();
         } catch (RuntimeException bug) {
             // A check that breaks must not leave its server unchecked for ever.
             LOG.error("check of {}/{} failed", backend.name(), server.name(), bug);

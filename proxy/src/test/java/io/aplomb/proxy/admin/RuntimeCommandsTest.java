@@ -12,6 +12,7 @@ import io.aplomb.proxy.stats.ProcessLoad;
 import io.aplomb.proxy.stats.SampleLoad;
 import io.aplomb.proxy.stats.SampleProxies;
 import io.aplomb.proxy.tls.TlsCommands;
+import io.aplomb.proxy.trace.Traces;
 import io.aplomb.sample.Value;
 import io.aplomb.sample.facts.VariableName;
 import java.util.List;
@@ -52,6 +53,7 @@ class RuntimeCommandsTest {
                         },
                         _ -> "",
                         new Rings(),
+                        new Diagnosis(new Traces((_, _) -> {}), _ -> {}, List::of),
                         () -> {
                             throw new AssertionError("no engine here");
                         },

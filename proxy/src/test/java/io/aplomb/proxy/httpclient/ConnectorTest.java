@@ -1,4 +1,4 @@
-package io.aplomb.proxy.acme;
+package io.aplomb.proxy.httpclient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,13 +6,13 @@ import java.net.InetAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ResolvingTunnelTest {
+class ConnectorTest {
 
     @Test
     void addresses_ofThePreferredFamily_comeFirst() {
         InetAddress v4 = InetAddress.ofLiteral("127.0.0.1");
         InetAddress v6 = InetAddress.ofLiteral("::1");
-        assertThat(ResolvingTunnel.inOrder(List.of(v6, v4), true)).containsExactly(v4, v6);
-        assertThat(ResolvingTunnel.inOrder(List.of(v4, v6), false)).containsExactly(v6, v4);
+        assertThat(Connector.inOrder(List.of(v6, v4), true)).containsExactly(v4, v6);
+        assertThat(Connector.inOrder(List.of(v4, v6), false)).containsExactly(v6, v4);
     }
 }
