@@ -1,5 +1,7 @@
 package io.aplomb.proxy.net;
 
+import io.aplomb.linux.Namespaces;
+import org.jspecify.annotations.Nullable;
 import io.aplomb.linux.Descriptors;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.Bind;
@@ -16,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Listening sockets of a former process, until bind lines take them. For one thread. */
+/** Listening sockets of a former process, until bind lines take them. For one thread at a time. */
 public final class InheritedSockets implements AutoCloseable {
 
     // Linux: <asm-generic/socket.h>, <netinet/in.h>, <net/if.h>.
@@ -30,19 +32,19 @@ public final class InheritedSockets implements AutoCloseable {
     private final Map<Name, List<Integer>> byName = new HashMap<>();
 
     /** What cannot be changed once a socket is bound. */
-    private record Name(SocketAddress address, String device, boolean v6Only) {
+    private record Name(SocketAddress address, String device, boolean v6Only, long network) {
         static Name ofUnix(String path) {
-            return new Name(new DomainSocketAddress(path), "", false);
+            return new Name(new DomainSocketAddress(path), "", false, 0);
         }
     }
 
     private InheritedSockets() {}
 
     InheritedSockets(List<Integer> descriptors) throws IOException {
-        long ownNetwork = ownNetwork();
+        long ownNetwork = network(null);
         List<Integer> useless = new ArrayList<>();
         for (int descriptor : descriptors) {
-            if (Descriptors.isListening(descriptor) && networkOf(descriptor) == ownNetwork) {
+            if (Descriptors.isListening(descriptor) && (Descriptors.family(descriptor) != Descriptors.Family.UNIX || networkOf(descriptor) == ownNetwork)) {
                 byName.computeIfAbsent(nameOf(descriptor), _ -> new ArrayList<>()).add(descriptor);
             } else {
                 useless.add(descriptor);
@@ -56,8 +58,8 @@ public final class InheritedSockets implements AutoCloseable {
         return new InheritedSockets();
     }
 
-    private static long ownNetwork() throws IOException {
-        Socket probe = Socket.newSocketDomain();
+    /** Of a namespace of {@code ip netns}, or with null of this process. */
+private static long network(@Nullable String namespace) throws IOException { Socket probe = namespace == null ? Socket.newSocketDomain() : Namespaces.inNetwork(namespace, Socket::newSocketDomain);
         try {
             return networkOf(probe.intValue());
         } finally {
@@ -88,7 +90,7 @@ public final class InheritedSockets implements AutoCloseable {
                 socket.localAddress(),
                 device(descriptor),
                 family == Descriptors.Family.INET6
-                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0);
+                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0, networkOf(descriptor));
     }
 
     /** The interface that a socket is bound to, empty for none. */
@@ -100,9 +102,9 @@ public final class InheritedSockets implements AutoCloseable {
 
     /** Those that listen where a line says; they are the caller's from now on. */
     List<Integer> take(Bind bind, Transport transport) throws IOException {
-        if (byName.isEmpty() || bind.options().namespace() != null) {
-            return List.of();
-        }
+        if (byName.isEmpty()) { return List.of(); }
+long network = network(bind.options().namespace());
+if (network == 0 && bind.options().namespace() != null) { return List.of(); }
         Name name =
                 switch (bind.endpoint()) {
                     case EndpointSpec.Unix(String path) -> Name.ofUnix(path);
@@ -113,7 +115,7 @@ public final class InheritedSockets implements AutoCloseable {
                         yield new Name(
                                 address,
                                 Objects.requireNonNullElse(bind.networkInterface(), ""),
-                                Addresses.isV6(address) && bind.v6Only());
+                                Addresses.isV6(address) && bind.v6Only(), network);
                     }
                 };
         return Objects.requireNonNullElse(byName.remove(name), List.of());

@@ -1,5 +1,7 @@
 package io.aplomb.proxy.net;
 
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
 import io.aplomb.model.proxy.SocketAccess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -78,7 +80,17 @@ final class UnixSocketFile {
         return path.toString();
     }
 
-    /** After the bind: sets who may connect. */
+    /** Returns a bound descriptor that does not listen yet: nobody gets in under the umask. Needs epoll. */
+int bind(SocketAccess access) throws IOException {
+Socket socket = Socket.newSocketDomain();
+try {
+socket.bind(new DomainSocketAddress(boundPath()));
+setAccess(access);
+return socket.intValue();
+} catch (IOException refused) { socket.close(); throw refused; }
+}
+
+/** After the bind: sets who may connect. */
     void setAccess(SocketAccess access) throws IOException {
         identity = attributes(bound).fileKey();
         if (access.uid() >= 0) {
