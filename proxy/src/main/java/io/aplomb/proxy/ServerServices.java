@@ -248,7 +248,7 @@ final class ServerServices
                 CertificateRenewals.start(
                         config.acmeCertificates(),
                         loaded,
-                        () -> Instant.ofEpochMilli(clock.wallMs()));
+                        () -> Instant.ofEpochMilli(clock.wallMs()), formerRenewals);
         certificateFiles = config.global().tls().watchFiles() ? FileWatch.start(loaded) : null;
         if (former != null) {
             former.close();

@@ -58,7 +58,16 @@ final class Renewal {
     record State(
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 
-    void start() {
+    /** Before {@link #start}: an order that is the same as before a reload keeps its pause. */
+synchronized void continueFrom(Renewal former) {
+RenewalPlan before = former.plan();
+if (certificate.file().equals(former.certificate.file()) && certificate.domains().equals(former.certificate.domains())
+&& certificate.authority().directory().equals(former.certificate.authority().directory()) && plan.until().equals(before.until())) { plan = before; }
+}
+
+private synchronized RenewalPlan plan() { return plan; }
+
+void start() {
         thread.start();
     }
 
