@@ -22,7 +22,7 @@ enum HaproxyOption {
     VERBOSE("-V", "", "print messages even if quiet mode is set elsewhere"),
     MAX_CONNECTIONS("-n", "N", "the most connections, in place of global maxconn"),
     DEFAULT_MAX_CONNECTIONS("-N", "N", "the most connections of a proxy that sets no maxconn"),
-    MEMORY("-m", "MB", "no effect: bound the heap with APLOMB_JAVA_OPTS=-Xmx..."),
+    MEMORY("-m", "MB", "the most memory for heap and buffers, half each; 64 at least"),
     PEER("-L", "NAME", "the name of this peer; the host's name if not given"),
     ZERO_WARNING("-dW", "", "refuse a configuration that has warnings"),
     MASTER("-W", "", "master mode: one process does the work of master and workers"),

@@ -1,6 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.sample.Octets;
 import io.aplomb.formats.haproxy.value.Address;
 import io.aplomb.formats.haproxy.value.Address.Family;
 import io.aplomb.formats.haproxy.value.Address.Ports;
@@ -71,7 +72,7 @@ final class Addresses {
         for (Address address : addresses) {
             EndpointSpec endpoint = usable(line, word, address).endpoint();
             if (endpoint instanceof EndpointSpec.Unix(String path) && unixPrefix != null) {
-                endpoints.add(new EndpointSpec.Unix(unixPrefix + path));
+                endpoints.add(new EndpointSpec.Unix(Octets.decodeUtf8(unixPrefix) + path));
             } else if (address.ports() == Ports.RANGE) {
                 range(line, word, address, endpoints);
             } else {

@@ -33,7 +33,8 @@ public final class HaproxyConfig {
         Diagnostics diagnostics = new Diagnostics();
         Map<String, String> variables = new HashMap<>(environment);
         variables.putIfAbsent("HAPROXY_LOCALPEER", options.localPeer());
-        ConfigTree tree = ConfigReader.read(sources, ReadOptions.of(variables), diagnostics);
+        variables.putIfAbsent("HAPROXY_STARTUP_VERSION", ReadOptions.LANGUAGE_VERSION);
+ConfigTree tree = ConfigReader.read(sources, ReadOptions.of(variables, options.peerGiven()), diagnostics);
         @Nullable ProxyConfig config = new Compiler(files, options, diagnostics).compile(tree);
         List<String> names = sources.stream().map(ConfigSource::name).toList();
         return new LoadResult(

@@ -13,4 +13,7 @@ public record LoadOptions(String hostName, String localPeer, int maxConn, int fr
     public static LoadOptions forHost(String hostName) {
         return new LoadOptions(hostName, hostName, 0, 0);
     }
+
+/** Whether {@code -L} names another than the host; {@code localpeer} is ignored then (manual 3.1). */
+boolean peerGiven() { return !localPeer.equals(hostName); }
 }

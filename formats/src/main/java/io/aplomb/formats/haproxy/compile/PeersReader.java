@@ -77,7 +77,7 @@ final class PeersReader {
 
     private String localPeer() {
         String named = load.global().localPeer;
-        return named == null ? load.options().localPeer() : named;
+        return named == null || load.options().peerGiven() ? load.options().localPeer() : named;
     }
 
     private void bind(Line line, Draft draft) throws Refusal {

@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
+import io.aplomb.sample.Octets;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.Proxy;
@@ -41,8 +42,7 @@ final class ProxyDirectives {
                 (line, proxy) ->
                         proxy.backend.serverStateName =
                                 line.takeIf("use-backend-name") || !line.hasNext()
-                                        ? null
-                                        : line.text("a name"));
+                                        ? null : Octets.decodeUtf8(line.text("a name")));
     }
 
     private static int connections(Line line) throws Refusal {

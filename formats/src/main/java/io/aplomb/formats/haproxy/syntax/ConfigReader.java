@@ -27,7 +27,7 @@ public final class ConfigReader {
         this.options = options;
         this.diagnostics = diagnostics;
         this.environment = new Environment(options.environment());
-        this.tree = new TreeBuilder(diagnostics, environment);
+        this.tree = new TreeBuilder(diagnostics, environment, options.peerGiven());
     }
 
     /** Reads the files in their order, as one configuration. */

@@ -1,11 +1,12 @@
 package io.aplomb.formats.haproxy.syntax;
 
+import io.aplomb.sample.Octets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The variables while a configuration is read, and where the reading is. For one thread. */
+/** The variables while a configuration is read, and where the reading is. Values are octets, as the text they become part of; outside they are Unicode. For one thread. */
 final class Environment {
 
     private final Map<String, String> variables;
@@ -15,10 +16,11 @@ final class Environment {
 
     Environment(Map<String, String> initial) {
         variables = new HashMap<>(initial);
+variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
     }
 
     void at(String fileName, int lineNumber) {
-        file = fileName;
+        file = Octets.encodeUtf8(fileName);
         line = lineNumber;
     }
 
@@ -61,6 +63,8 @@ final class Environment {
     }
 
     Map<String, String> snapshot() {
-        return Map.copyOf(variables);
+        Map<String, String> unicode = new HashMap<>(variables);
+unicode.replaceAll((_, value) -> Octets.decodeUtf8(value));
+return Map.copyOf(unicode);
     }
 }

@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.value;
 
+import io.aplomb.sample.Octets;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.formats.haproxy.value.Address.Family;
 import io.aplomb.formats.haproxy.value.Address.Ports;
@@ -137,10 +138,10 @@ public final class AddressParser {
                     "a datagram address is not acceptable in '" + whole + "'");
         }
         return switch (prefix.family()) {
-            case UNIX -> local(new EndpointSpec.Unix(notEmpty(rest)), transport, Family.UNIX);
+            case UNIX -> local(new EndpointSpec.Unix(Octets.decodeUtf8(notEmpty(rest))), transport, Family.UNIX);
             case ABSTRACT_UNIX ->
                     local(
-                            new EndpointSpec.AbstractUnix(notEmpty(rest)),
+                            new EndpointSpec.AbstractUnix(Octets.decodeUtf8(notEmpty(rest))),
                             transport,
                             Family.ABSTRACT_UNIX);
             case DESCRIPTOR, SOCKET_PAIR ->
@@ -150,7 +151,7 @@ public final class AddressParser {
                             prefix.family());
             case ANY ->
                     rest.startsWith("/")
-                            ? local(new EndpointSpec.Unix(rest), transport, Family.UNIX)
+                            ? local(new EndpointSpec.Unix(Octets.decodeUtf8(rest)), transport, Family.UNIX)
                             : inet(rest, transport, Family.ANY);
             case IPV4, IPV6 -> inet(rest, transport, prefix.family());
         };

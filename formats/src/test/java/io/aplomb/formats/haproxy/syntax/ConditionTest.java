@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ConditionTest {
 
     private static final ReadOptions OPTIONS =
-            new ReadOptions(Map.of("V1", "one"), ReadOptions.FEATURES, "2.6.12", false);
+            new ReadOptions(Map.of("V1", "one"), ReadOptions.FEATURES, "2.6.12", false, false);
 
     static Stream<String> conditions() {
         return Golden.lines("syntax/conditions.golden").stream();
