@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verify whether the server's certificate must be signed by {@code caFile}
  * @param verifyHost name the certificate must carry when no SNI is sent
+* @param maxDepth {@code verify-depth}: most certificates between the server's own and the root
  */
 public record TlsClient(
         boolean verify,
@@ -25,7 +26,7 @@ public record TlsClient(
         @Nullable String minVersion,
         @Nullable String maxVersion,
         boolean noReuse,
-        boolean noTickets) {
+        boolean noTickets, int maxDepth) {
 
     public TlsClient {
         alpn = List.copyOf(alpn);
@@ -55,7 +56,6 @@ public record TlsClient(
                 curves,
                 minVersion,
                 maxVersion,
-                noReuse,
-                noTickets);
+                noReuse, noTickets, maxDepth);
     }
 }

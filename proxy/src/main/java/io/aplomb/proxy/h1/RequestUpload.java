@@ -28,7 +28,7 @@ final class RequestUpload {
     private boolean refused;
     private long countedBytes;
     private long maxPayloadBytes;
-    private @Nullable RequestCopy copy;
+    private List<RequestCopy> copies = List.of();
 
     RequestUpload(int replayLimitBytes) {
         this.replayLimitBytes = replayLimitBytes;
@@ -80,35 +80,21 @@ final class RequestUpload {
         return isTooLarge() ? ErrorKind.BODY_TOO_LARGE : ErrorKind.BAD_REQUEST_BODY;
     }
 
-    /** Before the first byte is passed on: who gets the body too, null for nobody. */
-    void copyTo(@Nullable RequestCopy begun) {
-        copy = begun;
-        copy(Unpooled.EMPTY_BUFFER);
-    }
+    /** Before the first byte is passed on: who gets the body too. */
+void copyTo(List<RequestCopy> begun) { copies = begun; copy(Unpooled.EMPTY_BUFFER); }
 
-    private void copy(ByteBuf piece) {
-        if (copy == null) {
-            return;
-        }
-        if (!copy.add(piece)) {
-            dropCopy();
-        } else if (body.isFinished()) {
-            copy.send();
-            copy = null;
-        }
-    }
+private void copy(ByteBuf piece) {
+for (int i = copies.size() - 1; i >= 0; i--) {
+if (!copies.get(i).add(piece)) { copies.remove(i).drop(); } else if (body.isFinished()) { copies.remove(i).send(); }
+}}
 
-    private void dropCopy() {
-        if (copy != null) {
-            copy.drop();
-            copy = null;
-        }
+private void dropCopies() { while (!copies.isEmpty()) { copies.removeLast().drop(); }
     }
 
     /** The exchange is over. */
     void end() {
         stopRecording();
-        dropCopy();
+        dropCopies();
     }
 
     boolean isFinished() {

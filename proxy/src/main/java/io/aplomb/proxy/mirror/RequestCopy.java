@@ -1,5 +1,7 @@
 package io.aplomb.proxy.mirror;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
@@ -39,17 +41,23 @@ public final class RequestCopy {
     }
 
     /**
-     * Begins a copy.
+     * Begins the copies that rules ask for, but for those beyond their bounds.
      *
      * @param request in the form its own server gets
-     * @return null where no rule asks for one, or it is beyond the bounds
-     */
-    public static @Nullable RequestCopy begin(
-            SessionContext session, Stream original, HttpHead request) {
-        HttpAction.Mirror rule = original.ruleState().mirror();
-        if (rule == null) {
-            return null;
-        }
+     * @return those that wait for the body; may be changed unless it is empty
+*/
+public static List<RequestCopy> begin(SessionContext session, Stream original, HttpHead request) {
+List<HttpAction.Mirror> rules = original.ruleState().mirrors();
+if (rules.isEmpty()) { return List.of(); }
+List<RequestCopy> waiting = new ArrayList<>();
+for (HttpAction.Mirror rule : rules) {
+RequestCopy copy = begin(rule, session, original, request);
+if (copy != null && rule.withBody()) { waiting.add(copy); } else if (copy != null) { copy.send(); }
+}
+return waiting;
+}
+
+private static @Nullable RequestCopy begin(HttpAction.Mirror rule, SessionContext session, Stream original, HttpHead request) {
         BackendRuntime target = original.proxies().backend(rule.backend());
         if (target == null) {
             return null;
@@ -58,13 +66,13 @@ public final class RequestCopy {
         boolean tunnel =
                 request.contains(FieldName.UPGRADE) || request.methodToken() == HttpMethod.CONNECT;
         if (tunnel
-                || request.contentLength() > rule.maxBodyBytes()
+                || (rule.withBody() && request.contentLength() > rule.maxBodyBytes())
                 || !target.safeguards().copies().tryIncrement(rule.maxCopies())) {
             target.counters().increment(session.loop().index(), Counter.COPIES_DROPPED);
             return null;
         }
         RequestCopy copy = new RequestCopy(session, target, rule.maxBodyBytes());
-        if (copy.takeHead(original, request)) {
+        if (copy.takeHead(original, request, rule.withBody())) {
             return copy;
         }
         copy.drop();
@@ -72,22 +80,13 @@ public final class RequestCopy {
     }
 
     /** False when rules made it too long, or those of the target do not let it pass. */
-    private boolean takeHead(Stream original, HttpHead request) {
+    private boolean takeHead(Stream original, HttpHead request, boolean withBody) {
         stream.open(original.entrance());
         stream.client().copy(original.client());
         stream.variables().copyTransaction(original.variables());
         stream.backend(target);
-        ByteBuf text = session.loop().allocator().heapBuffer(request.encodedBytes());
-        try {
-            request.encodeTo(text);
-            HeadParser parser = HeadParser.ofRequests(session.headLimits(), Compliance.RELAXED);
-            if (parser.parse(text, head) != HeadParser.Result.COMPLETE) {
-                return false;
-            }
-        } finally {
-            text.release();
-        }
-        stream.requestArrived();
+        if (!readHead(request) || (!withBody && !announceNoBody())) { return false; }
+stream.requestArrived();
         if (request.majorVersion() == 2) {
             head.useOriginForm();
         }
@@ -99,7 +98,22 @@ public final class RequestCopy {
         return passes && head.set(FieldName.CONNECTION, "close");
     }
 
-    /** Copies a piece of the body with its framing; false when there is no room for it. */
+    private boolean readHead(HttpHead from) {
+ByteBuf text = session.loop().allocator().heapBuffer(from.encodedBytes());
+try {
+from.encodeTo(text);
+return HeadParser.ofRequests(session.headLimits(), Compliance.RELAXED).parse(text, head) == HeadParser.Result.COMPLETE;
+} finally { text.release(); }
+}
+
+/** A head keeps the framing that it was parsed with, so it is parsed again. */
+private boolean announceNoBody() {
+head.remove(FieldName.TRANSFER_ENCODING);
+head.remove(FieldName.CONTENT_LENGTH);
+return readHead(head);
+}
+
+/** Copies a piece of the body with its framing; false when there is no room for it. */
     public boolean add(ByteBuf piece) {
         if (piece.readableBytes() > maxBodyBytes - body.size()) {
             return false;

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.stream;
 
+import java.util.ArrayList;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.Rule;
@@ -25,7 +26,7 @@ public final class RuleState implements RuleFacts {
     private int priorityClass;
     private int priorityOffsetMs;
     private boolean retryDisabled;
-    private HttpAction.@Nullable Mirror mirror;
+    private List<HttpAction.Mirror> mirrors = List.of();
     private HttpAction.@Nullable SetMinRate minRate;
     private @Nullable CacheTransaction cache;
     private long maxBodyBytes;
@@ -55,7 +56,7 @@ public final class RuleState implements RuleFacts {
         priorityClass = 0;
         priorityOffsetMs = 0;
         retryDisabled = false;
-        mirror = null;
+        mirrors = List.of();
         minRate = null;
         if (cache != null) {
             cache.close();
@@ -174,13 +175,14 @@ public final class RuleState implements RuleFacts {
         retryDisabled = true;
     }
 
-    /** Who gets a copy of the request, null for nobody. */
-    public HttpAction.@Nullable Mirror mirror() {
-        return mirror;
-    }
+    /** Who gets a copy of the request. */
+public List<HttpAction.Mirror> mirrors() { return mirrors; }
 
-    public void mirror(HttpAction.Mirror wanted) {
-        mirror = wanted;
+/** One copy for each backend: its last rule counts. */
+public void mirror(HttpAction.Mirror wanted) {
+mirrors = new ArrayList<>(mirrors);
+mirrors.removeIf(each -> each.backend().equals(wanted.backend()));
+mirrors.add(wanted);
     }
 
     /** Null until a {@code cache-use} has run. */

@@ -25,23 +25,23 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
     private final Trust trust;
     private final ClientVerification clients;
-    private final @Nullable String verifyHost;
+    private final @Nullable String verifyHost; private final int maxDepth;
 
-    private PeerTrust(Trust trust, ClientVerification clients, @Nullable String verifyHost) {
+    private PeerTrust(Trust trust, ClientVerification clients, @Nullable String verifyHost, int maxDepth) { this.maxDepth = maxDepth;
         this.trust = trust;
         this.clients = clients;
         this.verifyHost = verifyHost;
     }
 
     static PeerTrust inClients(Trust trust, ClientVerification clients) {
-        return new PeerTrust(trust, clients, null);
+        return new PeerTrust(trust, clients, null, clients.maxDepth());
     }
 
     static TrustManager inServers(TlsClient settings, TlsFiles files)
             throws GeneralSecurityException {
         return settings.verify()
                 ? new PeerTrust(
-                        files.trust(settings), ClientVerification.NONE, settings.verifyHost())
+                        files.trust(settings), ClientVerification.NONE, settings.verifyHost(), settings.maxDepth())
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
     }
 
@@ -59,15 +59,16 @@ final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     Verification ofClient(List<X509Certificate> sent) {
-        Verification found =
-                ChainVerifier.verify(sent, trust, ChainVerifier.Purpose.CLIENT, Instant.now());
-        // As in OpenSSL, neither the client's own certificate nor the root counts.
-        if (found.path().size() - 2 <= clients.maxDepth()) {
+        return verify(sent, ChainVerifier.Purpose.CLIENT); }
+
+private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose purpose) { Verification found = ChainVerifier.verify(sent, trust, purpose, Instant.now());
+        // As in OpenSSL, neither the peer's own certificate nor the root counts.
+        if (found.path().size() - 2 <= maxDepth) {
             return found;
         }
         List<Verification.Fault> faults = new ArrayList<>(found.faults());
         faults.addFirst(
-                new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, clients.maxDepth() + 1));
+                new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
         return new Verification(found.path(), List.copyOf(faults));
     }
 
@@ -137,8 +138,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
             throws CertificateException {
         Verification found =
-                ChainVerifier.verify(
-                        List.of(chain), trust, ChainVerifier.Purpose.SERVER, Instant.now());
+                verify(List.of(chain), ChainVerifier.Purpose.SERVER);
         if (!found.faults().isEmpty()) {
             throw new RejectedCertificate(
                             found.faults().getFirst().error().name(),

@@ -128,7 +128,7 @@ final class CheckTlsTest {
                 null,
                 null,
                 false,
-                false);
+                false, Integer.MAX_VALUE);
     }
 
     private static String file(String name) {

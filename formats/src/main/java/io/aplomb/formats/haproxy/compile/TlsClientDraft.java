@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
+import io.aplomb.model.proxy.TlsServer;
 import io.aplomb.model.proxy.GlobalSettings.TlsDefaults;
 import io.aplomb.model.proxy.TlsClient;
 import io.aplomb.sample.SampleExpression;
@@ -33,7 +34,7 @@ final class TlsClientDraft {
     @Nullable String curves;
     @Nullable String minVersion;
     @Nullable String maxVersion;
-    boolean noReuse;
+    boolean noReuse; int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
 
     /** Null: as {@code ssl-default-server-options} says. */
     @Nullable Boolean noTickets;
@@ -58,7 +59,7 @@ final class TlsClientDraft {
         copy.minVersion = minVersion;
         copy.maxVersion = maxVersion;
         copy.noReuse = noReuse;
-        return copy;
+        copy.maxDepth = maxDepth; return copy;
     }
 
     boolean verifies(TlsDefaults defaults) {
@@ -82,6 +83,6 @@ final class TlsClientDraft {
                 minVersion == null ? defaults.serverMinVersion() : minVersion,
                 maxVersion == null ? defaults.serverMaxVersion() : maxVersion,
                 noReuse,
-                noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets);
+                noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets, maxDepth);
     }
 }

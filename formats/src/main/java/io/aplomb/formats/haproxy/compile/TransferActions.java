@@ -27,17 +27,18 @@ final class TransferActions {
 
     private static HttpAction mirror(Line line, Load load) throws Refusal {
         Word backend = line.take("the name of a backend");
-        int copies = DEFAULT_COPIES;
+        boolean withBody = true;
+int copies = DEFAULT_COPIES;
         int bodyBytes = DEFAULT_COPIED_BODY_BYTES;
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
-            if (line.oneOf("parameter", List.of("max", "max-body")).equals("max")) {
-                copies = line.integer("a number of requests", 1, Integer.MAX_VALUE);
-            } else {
-                bodyBytes = line.size("a size such as 64k", MAX_COPIED_BODY_BYTES);
-            }
+            switch (line.oneOf("parameter", List.of("max", "max-body", "no-body"))) {
+case "max" -> copies = line.integer("a number of requests", 1, Integer.MAX_VALUE);
+case "max-body" -> bodyBytes = line.size("a size such as 64k", MAX_COPIED_BODY_BYTES);
+default -> withBody = false;
+}
         }
         load.shared().mirrors.add(backend);
-        return new HttpAction.Mirror(backend.text(), copies, bodyBytes);
+        return new HttpAction.Mirror(backend.text(), copies, bodyBytes, withBody);
     }
 
     private static HttpAction maxBody(Line line) throws Refusal {

@@ -35,17 +35,9 @@ final class Mirroring {
         if (lines.isEmpty() || lines.getFirst().at(0).is("off") || location.pass().isEmpty()) {
             return;
         }
-        if (lines.size() > 1) {
-            throw findings.refuse(lines.get(1).name(), "a request has one copy", "remove the line");
-        }
-        Word uri = lines.getFirst().at(0);
-        if (!location.level().isOn("mirror_request_body", true)) {
-            throw findings.refuse(
-                    uri,
-                    "a copy always has the request's body",
-                    "remove 'mirror_request_body off'");
-        }
-        Location mirror = named(uri, server);
+        for (Directive line : lines) { write(line.at(0), named(line.at(0), server), location, guard, text); } }
+
+private void write(Word uri, Location mirror, Location location, Guard guard, Text text) throws Refusal {
         Word address = mirror.pass().orElseThrow().at(0);
         SectionDraft copy = new SectionDraft(SectionKind.BACKEND, uri, "copy");
         restoreHeaders(location, copy, text);
@@ -58,14 +50,9 @@ final class Mirroring {
         Passing.Target target =
                 new Passing(copy, copy, backends, findings)
                         .prepare(mirror, address, Guard.ALWAYS, text);
-        rules.add(
-                guard,
-                uri,
-                "http-request",
-                "mirror",
-                backends.forCopies(target.upstream(), target.treatment(), copy),
-                "max-body",
-                MAX_BODY);
+        String backend = backends.forCopies(target.upstream(), target.treatment(), copy);
+if (location.level().isOn("mirror_request_body", true)) { rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY); }
+else { rules.add(guard, uri, "http-request", "mirror", backend, "no-body"); }
     }
 
     private Location named(Word uri, VirtualServer server) throws Refusal {

@@ -60,7 +60,9 @@ record Treatment(
         return new Treatment(http, lines, serverOptions, mostTries, false);
     }
 
-    int tries(int servers) {
+    boolean verifiesServers() { return serverOptions.contains("ca-file"); }
+
+int tries(int servers) {
         return mostTries == 0 ? servers : Math.min(mostTries, servers);
     }
 
@@ -253,7 +255,7 @@ record Treatment(
                                                     level.value("proxy_ssl_verify").orElseThrow(),
                                                     "it is not said who signs the certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
-            options.addAll(List.of("verify", "required", "ca-file", authority.text()));
+            options.addAll(List.of("verify", "required", "ca-file", authority.text())); options.addAll(List.of("verify-depth", level.value("proxy_ssl_verify_depth").map(Word::text).orElse("1")));
         } else {
             options.addAll(List.of("verify", "none"));
         }
