@@ -126,12 +126,20 @@ class LauncherTest {
         assertThat(result.exitCode()).isZero();
     }
 
-    @Test void memoryLimit_ofTheProxy_isSharedByHeapAndBuffers() throws Exception {
-Result result = run(Map.of("APLOMB_JAVA_OPTS", "-XX:+PrintCommandLineFlags"), LAUNCHER.toString(), "proxy", "-m", "256", "-v");
-assertThat(result.out()).contains("MaxHeapSize=134217728", "MaxDirectMemorySize=134217728");
-}
+    @Test
+    void memoryLimit_ofTheProxy_isSharedByHeapAndBuffers() throws Exception {
+        Result result =
+                run(
+                        Map.of("APLOMB_JAVA_OPTS", "-XX:+PrintCommandLineFlags"),
+                        LAUNCHER.toString(),
+                        "proxy",
+                        "-m",
+                        "256",
+                        "-v");
+        assertThat(result.out()).contains("MaxHeapSize=134217728", "MaxDirectMemorySize=134217728");
+    }
 
-@Test
+    @Test
     void launcher_withoutAnyJdk_saysWhatToInstall() throws Exception {
         Path bin = Files.createDirectory(folder.resolve("bin"));
         Path copy = Files.createDirectories(folder.resolve("copy/build-tools"));

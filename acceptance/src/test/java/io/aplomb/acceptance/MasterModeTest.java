@@ -58,6 +58,9 @@ class MasterModeTest {
         assertThat(Files.readString(Path.of("/proc/" + first.pid() + "/limits")))
                 .containsPattern("Max core file size +(\\w+) +\\1 ");
 
+        signal(first, "-TTOU", "PAUSED");
+        signal(first, "-TTIN", "OPEN");
+
         String replace = "-W -S DIR/second -x DIR/first -sf " + first.pid();
         assertThat(start("user nobody-of-that-name", replace).waitFor()).isOne();
         assertThat(start("ulimit-n 2147483647", replace).waitFor()).isOne();
@@ -120,6 +123,18 @@ class MasterModeTest {
         assertThat(ask("master", "reload"))
                 .startsWith("Success=0")
                 .contains("new.pem': Permission denied");
+    }
+
+    private void signal(Process process, String signal, String status) throws Exception {
+        assertThat(
+                        new ProcessBuilder("kill", signal, Long.toString(process.pid()))
+                                .start()
+                                .waitFor())
+                .isZero();
+        Patience.await(
+                status,
+                () -> ask("first", "@1 show stat").contains("," + status + ","),
+                this::said);
     }
 
     private static Path chmod(Path path, String mode) throws IOException {

@@ -50,7 +50,7 @@ public final class Main {
                         new ProxyRun(
                                         Engine.program(),
                                         environment,
-                                        ProcessSignals::install,
+                                        ProcessSignals::installForProxy,
                                         out,
                                         err,
                                         ProgramVersion.number())

@@ -248,7 +248,8 @@ final class ServerServices
                 CertificateRenewals.start(
                         config.acmeCertificates(),
                         loaded,
-                        () -> Instant.ofEpochMilli(clock.wallMs()), formerRenewals);
+                        () -> Instant.ofEpochMilli(clock.wallMs()),
+                        formerRenewals);
         certificateFiles = config.global().tls().watchFiles() ? FileWatch.start(loaded) : null;
         if (former != null) {
             former.close();

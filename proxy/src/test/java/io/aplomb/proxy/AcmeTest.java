@@ -83,9 +83,9 @@ class AcmeTest {
                     .isEqualTo("CN=www.example.test");
 
             running.reload(config(nobody).replace(",example.test", ""));
-assertThat(running.server().command("acme status")).containsPattern("\t0d 0h0[1-5]m");
+            assertThat(running.server().command("acme status")).containsPattern("\t0d 0h0[1-5]m");
 
-// A name that the certificate lacks is asked for at once.
+            // A name that the certificate lacks is asked for at once.
             running.reload(config(nobody));
             awaitStatus(running, "\t0d 0h0[45]m");
         }

@@ -1,8 +1,5 @@
 package io.aplomb.proxy;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.net.URLEncoder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.Ports;
@@ -15,7 +12,10 @@ import java.io.InputStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class NginxServicesTest {
 
     private static final String PKI = Path.of("src/test/resources/pki").toAbsolutePath() + "/";
 
-private final int port = Ports.free();
+    private final int port = Ports.free();
 
     @ParameterizedTest
     @CsvSource({"$request_uri, /shop/a?b", "'', /copy?b", "/other, /other?b"})
@@ -97,10 +97,13 @@ private final int port = Ports.free();
         }
     }
 
-    @ParameterizedTest @CsvSource({"on, body", "off, ''"})
-void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String wanted, String body) throws Exception {
-try (ScriptedServer real = ScriptedServer.answering(OK); ScriptedServer shadow = ScriptedServer.listening();
-ServerUnderTest _ = ServerUnderTest.ofNginx(
+    @ParameterizedTest
+    @CsvSource({"on, body", "off, ''"})
+    void twoMirrors_eachGetsACopy_withTheBodyIfWanted(String wanted, String body) throws Exception {
+        try (ScriptedServer real = ScriptedServer.answering(OK);
+                ScriptedServer shadow = ScriptedServer.listening();
+                ServerUnderTest _ =
+                        ServerUnderTest.ofNginx(
                                 """
                                 server {
                                     listen 127.0.0.1:%1$d;
@@ -109,31 +112,50 @@ ServerUnderTest _ = ServerUnderTest.ofNginx(
                                     location = /a { proxy_pass http://127.0.0.1:%4$d; }
                                     location = /b { proxy_pass http://127.0.0.1:%4$d; }
                                 }
-                                """.formatted(port, wanted, real.port(), shadow.port()));
-Wire client = ScriptedClient.connect(port)) {
-client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 4\r\n\r\nbody").readMessage();
+                                """
+                                        .formatted(port, wanted, real.port(), shadow.port()));
+                Wire client = ScriptedClient.connect(port)) {
+            client.send("POST / HTTP/1.1\r\nHost: h\r\nContent-Length: 4\r\n\r\nbody")
+                    .readMessage();
 
-assertThat(List.of(shadow.accept().readMessage(), shadow.accept().readMessage())).allMatch(copy -> copy.endsWith("\r\n\r\n" + body))
-.map(copy -> copy.split(" ", 3)[1]).containsExactlyInAnyOrder("/a", "/b");
-}}
+            assertThat(List.of(shadow.accept().readMessage(), shadow.accept().readMessage()))
+                    .allMatch(copy -> copy.endsWith("\r\n\r\n" + body))
+                    .map(copy -> copy.split(" ", 3)[1])
+                    .containsExactlyInAnyOrder("/a", "/b");
+        }
+    }
 
-@Test void revocationList_keepsItsClientsOut() throws Exception {
-try (var _ = tlsServer("ssl_verify_client on; ssl_client_certificate @ca.crt; ssl_crl @full.crl; return 200 in;")) {
-assertThat(curl("--cert", PKI + "client.pem")).isEqualTo("in");
-assertThat(curl("--cert", PKI + "revoked.pem")).isEmpty();
-}}
+    @Test
+    void revocationList_keepsItsClientsOut() throws Exception {
+        try (var _ =
+                tlsServer(
+                        "ssl_verify_client on; ssl_client_certificate @ca.crt; ssl_crl @full.crl; return 200 in;")) {
+            assertThat(curl("--cert", PKI + "client.pem")).isEqualTo("in");
+            assertThat(curl("--cert", PKI + "revoked.pem")).isEmpty();
+        }
+    }
 
-@Test void optionalNoCa_letsStrangersIn_andTellsWhoTheyAre() throws Exception {
-String pem = Files.readString(Path.of(PKI, "self.pem")).split("-----BEGIN PRIVATE", 2)[0];
-try (var _ = tlsServer("ssl_verify_client optional_no_ca; return 200 $ssl_client_verify,$ssl_client_escaped_cert;")) {
-assertThat(curl()).isEqualTo("NONE,");
-assertThat(curl("--cert", PKI + "self.pem")).isEqualTo("FAILED:self-signed certificate," + URLEncoder.encode(pem, StandardCharsets.US_ASCII).replace("+", "%20"));
-assertThat(curl("--cert", PKI + "expired.pem")).isEmpty();
-}}
+    @Test
+    void optionalNoCa_letsStrangersIn_andTellsWhoTheyAre() throws Exception {
+        String pem = Files.readString(Path.of(PKI, "self.pem")).split("-----BEGIN PRIVATE", 2)[0];
+        try (var _ =
+                tlsServer(
+                        "ssl_verify_client optional_no_ca; return 200 $ssl_client_verify,$ssl_client_escaped_cert;")) {
+            assertThat(curl()).isEqualTo("NONE,");
+            assertThat(curl("--cert", PKI + "self.pem"))
+                    .isEqualTo(
+                            "FAILED:self-signed certificate,"
+                                    + URLEncoder.encode(pem, StandardCharsets.US_ASCII)
+                                            .replace("+", "%20"));
+            assertThat(curl("--cert", PKI + "expired.pem")).isEmpty();
+        }
+    }
 
-@ParameterizedTest @CsvSource({"a.test, 1, reached", "a.test, 0, 502", "other.test, 1, 502"})
-void proxySslVerify_checksNameAndDepth(String name, int depth, String answer) throws Exception {
-try (var _ = ServerUnderTest.ofNginx(
+    @ParameterizedTest
+    @CsvSource({"a.test, 1, reached", "a.test, 0, 502", "other.test, 1, 502"})
+    void proxySslVerify_checksNameAndDepth(String name, int depth, String answer) throws Exception {
+        try (var _ =
+                ServerUnderTest.ofNginx(
                         """
                         upstream %1$s { server 127.0.0.1:%2$d; }
                         server {
@@ -145,16 +167,21 @@ try (var _ = ServerUnderTest.ofNginx(
                             location / { proxy_pass https://%1$s/end; }
                             location /end { return 200 reached; }
                         }
-                        """.formatted(name, port, PKI, depth))) {
-assertThat(curl()).contains(answer);
-}}
+                        """
+                                .formatted(name, port, PKI, depth))) {
+            assertThat(curl()).contains(answer);
+        }
+    }
 
-/** In the directives, {@code @} is the folder of the certificates. */
-private ServerUnderTest tlsServer(String directives) throws Exception {
-return ServerUnderTest.ofNginx("server { listen 127.0.0.1:%d ssl; ssl_certificate @a.pem; %s }".formatted(port, directives).replace("@", PKI));
-}
+    /** In the directives, {@code @} is the folder of the certificates. */
+    private ServerUnderTest tlsServer(String directives) throws Exception {
+        return ServerUnderTest.ofNginx(
+                "server { listen 127.0.0.1:%d ssl; ssl_certificate @a.pem; %s }"
+                        .formatted(port, directives)
+                        .replace("@", PKI));
+    }
 
-@Test
+    @Test
     void bodyBytesSent_leavesTheHeadOut() throws Exception {
         try (DatagramSocket syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 ScriptedServer real = ScriptedServer.answering(OK);

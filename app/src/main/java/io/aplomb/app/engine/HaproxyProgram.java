@@ -94,7 +94,8 @@ public final class HaproxyProgram implements ProxyProgram {
                         host,
                         setup.localPeer().orElse(host),
                         setup.maxConnections().orElse(0),
-                        setup.defaultProxyMaxConnections().orElse(0));
+                        setup.defaultProxyMaxConnections().orElse(0),
+                        setup.debugFlags());
         LoadResult result =
                 NginxConfig.isLanguageOf(sources)
                         ? NginxConfig.load(sources, files, options)
@@ -405,6 +406,17 @@ public final class HaproxyProgram implements ProxyProgram {
             List<Notice> notices = new ArrayList<>(next.notices());
             notices.add(new Notice(Severity.ALERT, why));
             return new Reload(false, notices);
+        }
+
+        @Override
+        public void accept(boolean wanted) {
+            for (Proxy proxy : server.engine().proxies().config().proxies()) {
+                if (proxy.frontend() != null) {
+                    var _ =
+                            server.command(
+                                    (wanted ? "enable" : "disable") + " frontend " + proxy.name());
+                }
+            }
         }
 
         @Override

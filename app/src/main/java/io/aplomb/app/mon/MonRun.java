@@ -174,7 +174,7 @@ public final class MonRun {
                 case RELOAD -> {
                     var _ = reload.reload();
                 }
-                case DRAIN, WRITE_DATA, WRITE_STATISTICS -> {
+                case DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
                     // no signal asks this of a monitoring
                 }
             }

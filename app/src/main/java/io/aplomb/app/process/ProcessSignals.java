@@ -60,6 +60,10 @@ public final class ProcessSignals {
         DRAIN,
         /** Read the configuration again (SIGHUP, SIGUSR2). */
         RELOAD,
+        /** Accept nothing for now (SIGTTOU of the proxy). */
+        PAUSE,
+        /** Accept again (SIGTTIN of the proxy). */
+        RESUME,
         /** Write down how all stands (SIGUSR1 of the virtual IP). */
         WRITE_DATA,
         /** Write down what was counted (SIGUSR2 of the virtual IP). */
@@ -74,6 +78,14 @@ public final class ProcessSignals {
      */
     public static ProcessSignals install() {
         return install(STOP_GRACE_MS, Request.DRAIN, Request.RELOAD);
+    }
+
+    /** The same, and those that pause listeners. */
+    public static ProcessSignals installForProxy() {
+        ProcessSignals signals = install();
+        signals.handle("TTIN", 21, Request.RESUME);
+        signals.handle("TTOU", 22, Request.PAUSE);
+        return signals;
     }
 
     /** The same with the meaning they have for keepalived. */

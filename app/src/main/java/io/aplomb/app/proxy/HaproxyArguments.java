@@ -10,8 +10,8 @@ import java.util.Set;
  *
  * @param files {@code -f} and what follows {@code --}, in order, folders not yet expanded
  * @param flags the options without argument that were given
- * @param debugFlags options that begin with {@code -d} and tune HAProxy's own engine ({@code -dM},
- *     {@code -de}...): accepted, without effect
+ * @param debugFlags options that begin with {@code -d} and have no entry of their own; those that
+ *     tune HAProxy's engine have no effect
  * @param masterSockets each {@code -S}: an address, then options of a bind line, divided by commas
  * @param formerSocket {@code -x}: the runtime socket of the process whose listening sockets are
  *     taken over

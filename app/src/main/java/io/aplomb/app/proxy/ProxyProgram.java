@@ -32,6 +32,7 @@ public interface ProxyProgram {
      * @param memoryLimitMb {@code -m}
      * @param localPeer {@code -L}; the host's name when empty
      * @param debug {@code -d}: the engine prints what passes on standard output
+     * @param debugFlags the other options that begin with {@code -d}
      * @param master {@code -W} or {@code -Ws}
      * @param masterSockets each {@code -S}
      * @param formerSocket {@code -x}: the runtime socket of who has the listening sockets
@@ -45,11 +46,13 @@ public interface ProxyProgram {
             OptionalInt memoryLimitMb,
             Optional<String> localPeer,
             boolean debug,
+            List<String> debugFlags,
             boolean master,
             List<String> masterSockets,
             Optional<String> formerSocket) {
         public Setup {
             files = List.copyOf(files);
+            debugFlags = List.copyOf(debugFlags);
             masterSockets = List.copyOf(masterSockets);
             environment = Map.copyOf(environment);
         }
@@ -120,6 +123,9 @@ public interface ProxyProgram {
 
         /** 0, or the status of the program whose failure has ended the proxy. */
         int exitStatus();
+
+        /** Has all frontends stop accepting, or go on with it. */
+        void accept(boolean wanted);
 
         /** Closes the listeners and ends with the last connection; returns at once. */
         void drain();

@@ -135,6 +135,7 @@ public final class ProxyRun {
                 arguments.memoryMb(),
                 arguments.peer(),
                 arguments.has(HaproxyOption.DEBUG),
+                arguments.debugFlags(),
                 arguments.master(),
                 arguments.masterSockets(),
                 arguments.formerSocket());
@@ -283,6 +284,8 @@ public final class ProxyRun {
                             reloads.stopping();
                             running.drain();
                         }
+                        case PAUSE -> running.accept(false);
+                        case RESUME -> running.accept(true);
                         case RELOAD -> reloads.reload();
                         // What no signal asks of a proxy.
                         case WRITE_DATA, WRITE_STATISTICS -> {}

@@ -22,7 +22,8 @@ public final class ProxyUsage {
         text.append(
                 "  %-14s %s"
                         .formatted(
-                                "-d...", "other options of HAProxy that begin with -d: no effect"));
+                                "-d...",
+                                "-dr, -dV, -dD as in HAProxy; its other such options have no effect"));
         return text.toString();
     }
 

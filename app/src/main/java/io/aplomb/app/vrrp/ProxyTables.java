@@ -68,6 +68,7 @@ final class ProxyTables implements ServerTables {
                                 OptionalInt.empty(),
                                 Optional.empty(),
                                 false,
+                                List.of(),
                                 true,
                                 List.of(),
                                 Optional.empty()));

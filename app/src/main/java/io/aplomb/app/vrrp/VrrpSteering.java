@@ -64,7 +64,7 @@ final class VrrpSteering {
                 case WRITE_DATA -> write(reports::writeData);
                 case WRITE_STATISTICS -> write(reports::writeStatistics);
                 // What no signal asks of virtual IPs.
-                case DRAIN -> {}
+                case DRAIN, PAUSE, RESUME -> {}
             }
         }
     }

@@ -137,6 +137,11 @@ public final class ScriptedProgram implements ProxyProgram {
         }
 
         @Override
+        public void accept(boolean wanted) {
+            called("accept " + wanted);
+        }
+
+        @Override
         public void drain() {
             called("drain");
             ended.countDown();

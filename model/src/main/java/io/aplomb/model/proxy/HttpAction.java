@@ -193,9 +193,10 @@ public sealed interface HttpAction {
      *
      * @param maxCopies under way to that backend at a time
      * @param maxBodyBytes requests with a longer body are not copied
-* @param withBody false for the head alone, whatever the length of the body
+     * @param withBody false for the head alone, whatever the length of the body
      */
-    record Mirror(String backend, int maxCopies, int maxBodyBytes, boolean withBody) implements HttpAction {}
+    record Mirror(String backend, int maxCopies, int maxBodyBytes, boolean withBody)
+            implements HttpAction {}
 
     /**
      * {@code cache-use}: the cache of that name answers if it can, once the other rules of the set

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verify whether the server's certificate must be signed by {@code caFile}
  * @param verifyHost name the certificate must carry when no SNI is sent
-* @param maxDepth {@code verify-depth}: most certificates between the server's own and the root
+ * @param maxDepth {@code verify-depth}: most certificates between the server's own and the root
  */
 public record TlsClient(
         boolean verify,
@@ -26,7 +26,8 @@ public record TlsClient(
         @Nullable String minVersion,
         @Nullable String maxVersion,
         boolean noReuse,
-        boolean noTickets, int maxDepth) {
+        boolean noTickets,
+        int maxDepth) {
 
     public TlsClient {
         alpn = List.copyOf(alpn);
@@ -56,6 +57,8 @@ public record TlsClient(
                 curves,
                 minVersion,
                 maxVersion,
-                noReuse, noTickets, maxDepth);
+                noReuse,
+                noTickets,
+                maxDepth);
     }
 }

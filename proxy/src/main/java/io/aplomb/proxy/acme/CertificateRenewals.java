@@ -37,14 +37,20 @@ public final class CertificateRenewals implements AutoCloseable {
      * Begins to ask for what is missing or ends soon.
      *
      * @param contexts where new ones are put in use
-* @param former of the configuration before, null at the start
+     * @param former of the configuration before, null at the start
      */
     public static CertificateRenewals start(
-            List<AcmeCertificate> certificates, LoadedTlsContexts contexts, InstantSource clock, @Nullable CertificateRenewals former) { CertificateRenewals all = new CertificateRenewals(certificates, contexts, clock);
+            List<AcmeCertificate> certificates,
+            LoadedTlsContexts contexts,
+            InstantSource clock,
+            @Nullable CertificateRenewals former) {
+        CertificateRenewals all = new CertificateRenewals(certificates, contexts, clock);
         // A loop: a reference to the method would load acme4j where no authority is asked.
         for (Renewal renewal : all.renewals) {
-            if (former != null) { former.renewals.forEach(renewal::continueFrom); }
-renewal.start();
+            if (former != null) {
+                former.renewals.forEach(renewal::continueFrom);
+            }
+            renewal.start();
         }
         return all;
     }

@@ -59,15 +59,24 @@ final class Renewal {
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 
     /** Before {@link #start}: an order that is the same as before a reload keeps its pause. */
-synchronized void continueFrom(Renewal former) {
-RenewalPlan before = former.plan();
-if (certificate.file().equals(former.certificate.file()) && certificate.domains().equals(former.certificate.domains())
-&& certificate.authority().directory().equals(former.certificate.authority().directory()) && plan.until().equals(before.until())) { plan = before; }
-}
+    synchronized void continueFrom(Renewal former) {
+        RenewalPlan before = former.plan();
+        if (certificate.file().equals(former.certificate.file())
+                && certificate.domains().equals(former.certificate.domains())
+                && certificate
+                        .authority()
+                        .directory()
+                        .equals(former.certificate.authority().directory())
+                && plan.until().equals(before.until())) {
+            plan = before;
+        }
+    }
 
-private synchronized RenewalPlan plan() { return plan; }
+    private synchronized RenewalPlan plan() {
+        return plan;
+    }
 
-void start() {
+    void start() {
         thread.start();
     }
 

@@ -81,14 +81,25 @@ final class RequestUpload {
     }
 
     /** Before the first byte is passed on: who gets the body too. */
-void copyTo(List<RequestCopy> begun) { copies = begun; copy(Unpooled.EMPTY_BUFFER); }
+    void copyTo(List<RequestCopy> begun) {
+        copies = begun;
+        copy(Unpooled.EMPTY_BUFFER);
+    }
 
-private void copy(ByteBuf piece) {
-for (int i = copies.size() - 1; i >= 0; i--) {
-if (!copies.get(i).add(piece)) { copies.remove(i).drop(); } else if (body.isFinished()) { copies.remove(i).send(); }
-}}
+    private void copy(ByteBuf piece) {
+        for (int i = copies.size() - 1; i >= 0; i--) {
+            if (!copies.get(i).add(piece)) {
+                copies.remove(i).drop();
+            } else if (body.isFinished()) {
+                copies.remove(i).send();
+            }
+        }
+    }
 
-private void dropCopies() { while (!copies.isEmpty()) { copies.removeLast().drop(); }
+    private void dropCopies() {
+        while (!copies.isEmpty()) {
+            copies.removeLast().drop();
+        }
     }
 
     /** The exchange is over. */

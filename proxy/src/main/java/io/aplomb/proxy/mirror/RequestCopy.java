@@ -1,7 +1,5 @@
 package io.aplomb.proxy.mirror;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.aplomb.http.Compliance;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
@@ -17,6 +15,8 @@ import io.aplomb.proxy.stream.Stream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,19 +45,27 @@ public final class RequestCopy {
      *
      * @param request in the form its own server gets
      * @return those that wait for the body; may be changed unless it is empty
-*/
-public static List<RequestCopy> begin(SessionContext session, Stream original, HttpHead request) {
-List<HttpAction.Mirror> rules = original.ruleState().mirrors();
-if (rules.isEmpty()) { return List.of(); }
-List<RequestCopy> waiting = new ArrayList<>();
-for (HttpAction.Mirror rule : rules) {
-RequestCopy copy = begin(rule, session, original, request);
-if (copy != null && rule.withBody()) { waiting.add(copy); } else if (copy != null) { copy.send(); }
-}
-return waiting;
-}
+     */
+    public static List<RequestCopy> begin(
+            SessionContext session, Stream original, HttpHead request) {
+        List<HttpAction.Mirror> rules = original.ruleState().mirrors();
+        if (rules.isEmpty()) {
+            return List.of();
+        }
+        List<RequestCopy> waiting = new ArrayList<>();
+        for (HttpAction.Mirror rule : rules) {
+            RequestCopy copy = begin(rule, session, original, request);
+            if (copy != null && rule.withBody()) {
+                waiting.add(copy);
+            } else if (copy != null) {
+                copy.send();
+            }
+        }
+        return waiting;
+    }
 
-private static @Nullable RequestCopy begin(HttpAction.Mirror rule, SessionContext session, Stream original, HttpHead request) {
+    private static @Nullable RequestCopy begin(
+            HttpAction.Mirror rule, SessionContext session, Stream original, HttpHead request) {
         BackendRuntime target = original.proxies().backend(rule.backend());
         if (target == null) {
             return null;
@@ -85,8 +93,10 @@ private static @Nullable RequestCopy begin(HttpAction.Mirror rule, SessionContex
         stream.client().copy(original.client());
         stream.variables().copyTransaction(original.variables());
         stream.backend(target);
-        if (!readHead(request) || (!withBody && !announceNoBody())) { return false; }
-stream.requestArrived();
+        if (!readHead(request) || (!withBody && !announceNoBody())) {
+            return false;
+        }
+        stream.requestArrived();
         if (request.majorVersion() == 2) {
             head.useOriginForm();
         }
@@ -99,21 +109,24 @@ stream.requestArrived();
     }
 
     private boolean readHead(HttpHead from) {
-ByteBuf text = session.loop().allocator().heapBuffer(from.encodedBytes());
-try {
-from.encodeTo(text);
-return HeadParser.ofRequests(session.headLimits(), Compliance.RELAXED).parse(text, head) == HeadParser.Result.COMPLETE;
-} finally { text.release(); }
-}
+        ByteBuf text = session.loop().allocator().heapBuffer(from.encodedBytes());
+        try {
+            from.encodeTo(text);
+            return HeadParser.ofRequests(session.headLimits(), Compliance.RELAXED).parse(text, head)
+                    == HeadParser.Result.COMPLETE;
+        } finally {
+            text.release();
+        }
+    }
 
-/** A head keeps the framing that it was parsed with, so it is parsed again. */
-private boolean announceNoBody() {
-head.remove(FieldName.TRANSFER_ENCODING);
-head.remove(FieldName.CONTENT_LENGTH);
-return readHead(head);
-}
+    /** A head keeps the framing that it was parsed with, so it is parsed again. */
+    private boolean announceNoBody() {
+        head.remove(FieldName.TRANSFER_ENCODING);
+        head.remove(FieldName.CONTENT_LENGTH);
+        return readHead(head);
+    }
 
-/** Copies a piece of the body with its framing; false when there is no room for it. */
+    /** Copies a piece of the body with its framing; false when there is no room for it. */
     public boolean add(ByteBuf piece) {
         if (piece.readableBytes() > maxBodyBytes - body.size()) {
             return false;

@@ -1,8 +1,7 @@
 package io.aplomb.proxy.net;
 
-import io.aplomb.linux.Namespaces;
-import org.jspecify.annotations.Nullable;
 import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.Namespaces;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.Bind;
 import io.netty.channel.ChannelException;
@@ -17,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Listening sockets of a former process, until bind lines take them. For one thread at a time. */
 public final class InheritedSockets implements AutoCloseable {
@@ -44,7 +44,9 @@ public final class InheritedSockets implements AutoCloseable {
         long ownNetwork = network(null);
         List<Integer> useless = new ArrayList<>();
         for (int descriptor : descriptors) {
-            if (Descriptors.isListening(descriptor) && (Descriptors.family(descriptor) != Descriptors.Family.UNIX || networkOf(descriptor) == ownNetwork)) {
+            if (Descriptors.isListening(descriptor)
+                    && (Descriptors.family(descriptor) != Descriptors.Family.UNIX
+                            || networkOf(descriptor) == ownNetwork)) {
                 byName.computeIfAbsent(nameOf(descriptor), _ -> new ArrayList<>()).add(descriptor);
             } else {
                 useless.add(descriptor);
@@ -59,7 +61,11 @@ public final class InheritedSockets implements AutoCloseable {
     }
 
     /** Of a namespace of {@code ip netns}, or with null of this process. */
-private static long network(@Nullable String namespace) throws IOException { Socket probe = namespace == null ? Socket.newSocketDomain() : Namespaces.inNetwork(namespace, Socket::newSocketDomain);
+    private static long network(@Nullable String namespace) throws IOException {
+        Socket probe =
+                namespace == null
+                        ? Socket.newSocketDomain()
+                        : Namespaces.inNetwork(namespace, Socket::newSocketDomain);
         try {
             return networkOf(probe.intValue());
         } finally {
@@ -90,7 +96,8 @@ private static long network(@Nullable String namespace) throws IOException { Soc
                 socket.localAddress(),
                 device(descriptor),
                 family == Descriptors.Family.INET6
-                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0, networkOf(descriptor));
+                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0,
+                networkOf(descriptor));
     }
 
     /** The interface that a socket is bound to, empty for none. */
@@ -102,9 +109,13 @@ private static long network(@Nullable String namespace) throws IOException { Soc
 
     /** Those that listen where a line says; they are the caller's from now on. */
     List<Integer> take(Bind bind, Transport transport) throws IOException {
-        if (byName.isEmpty()) { return List.of(); }
-long network = network(bind.options().namespace());
-if (network == 0 && bind.options().namespace() != null) { return List.of(); }
+        if (byName.isEmpty()) {
+            return List.of();
+        }
+        long network = network(bind.options().namespace());
+        if (network == 0 && bind.options().namespace() != null) {
+            return List.of();
+        }
         Name name =
                 switch (bind.endpoint()) {
                     case EndpointSpec.Unix(String path) -> Name.ofUnix(path);
@@ -115,7 +126,8 @@ if (network == 0 && bind.options().namespace() != null) { return List.of(); }
                         yield new Name(
                                 address,
                                 Objects.requireNonNullElse(bind.networkInterface(), ""),
-                                Addresses.isV6(address) && bind.v6Only(), network);
+                                Addresses.isV6(address) && bind.v6Only(),
+                                network);
                     }
                 };
         return Objects.requireNonNullElse(byName.remove(name), List.of());

@@ -48,7 +48,10 @@ public final class Listeners {
             throws BindFailure {
         Listener listener = new Listener(admission, loops);
         try {
-            List<Integer> former = bind.options().namespace() == null ? inherited.take(bind, transport) : onLoop(() -> inherited.take(bind, transport));
+            List<Integer> former =
+                    bind.options().namespace() == null
+                            ? inherited.take(bind, transport)
+                            : onLoop(() -> inherited.take(bind, transport));
             if (!former.isEmpty()) {
                 takeOver(listener, bind, former);
                 return listener;
@@ -114,18 +117,18 @@ public final class Listeners {
         }
     }
 
-    
     private ServerChannel newInet(Bind bind, boolean v6) throws IOException {
         return onLoop(
                 () ->
                         TcpSockets.open(
                                 bind.options().namespace(),
                                 () -> transport.listeningInet(v6),
-                                channel -> setInetOptions(channel, bind, v6))); }
+                                channel -> setInetOptions(channel, bind, v6)));
+    }
 
-/** The caller's thread may be a virtual one, which can enter no namespace. */
-private <T> T onLoop(Callable<T> opening) throws IOException { Future<T> opened =
-                loops.getFirst().executor().submit(opening).awaitUninterruptibly();
+    /** The caller's thread may be a virtual one, which can enter no namespace. */
+    private <T> T onLoop(Callable<T> opening) throws IOException {
+        Future<T> opened = loops.getFirst().executor().submit(opening).awaitUninterruptibly();
         if (!opened.isSuccess()) {
             throw new IOException(Connections.causeOf(opened).getMessage(), opened.cause());
         }
@@ -145,8 +148,11 @@ private <T> T onLoop(Callable<T> opening) throws IOException { Future<T> opened 
     private void openUnix(Listener listener, Bind bind, String path) throws IOException {
         UnixSocketFile file = new UnixSocketFile(path);
         listener.file(file);
-if (transport == Transport.EPOLL) { listenOn(listener, bind, file.bind(bind.access())); return; }
-// The JDK binds and listens in one step.
+        if (transport == Transport.EPOLL) {
+            listenOn(listener, bind, file.bind(bind.access()));
+            return;
+        }
+        // The JDK binds and listens in one step.
         ServerChannel channel = transport.listeningUnix();
         channel.config().setOption(ChannelOption.SO_BACKLOG, backlog(bind));
         Acceptor acceptor = start(listener, channel, loops.getFirst(), loops);
@@ -161,15 +167,21 @@ if (transport == Transport.EPOLL) { listenOn(listener, bind, file.bind(bind.acce
      * finds it again. Its socket must be bound and may already listen (manual 4.2 "bind").
      */
     private void openInherited(Listener listener, Bind bind, int number) throws IOException {
-        listenOn(listener, bind, Descriptors.dupCloseOnExec(number, LOWEST_COPY)); }
+        listenOn(listener, bind, Descriptors.dupCloseOnExec(number, LOWEST_COPY));
+    }
 
-/** Takes a bound socket over, also when it fails. */
-private void listenOn(Listener listener, Bind bind, int descriptor) throws IOException {
-try {
-if (!Descriptors.isListening(descriptor)) { Descriptors.listen(descriptor, backlog(bind)); }
-Descriptors.makeNonBlocking(descriptor);
-} catch (SystemCallException refused) { Descriptors.close(descriptor); throw refused; }
-accept(listener, descriptor);
+    /** Takes a bound socket over, also when it fails. */
+    private void listenOn(Listener listener, Bind bind, int descriptor) throws IOException {
+        try {
+            if (!Descriptors.isListening(descriptor)) {
+                Descriptors.listen(descriptor, backlog(bind));
+            }
+            Descriptors.makeNonBlocking(descriptor);
+        } catch (SystemCallException refused) {
+            Descriptors.close(descriptor);
+            throw refused;
+        }
+        accept(listener, descriptor);
     }
 
     /** Accepts from a listening socket that Netty did not open, and closes it in the end. */

@@ -1,8 +1,8 @@
 package io.aplomb.proxy.net;
 
+import io.aplomb.model.proxy.SocketAccess;
 import io.netty.channel.unix.DomainSocketAddress;
 import io.netty.channel.unix.Socket;
-import io.aplomb.model.proxy.SocketAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -80,17 +80,23 @@ final class UnixSocketFile {
         return path.toString();
     }
 
-    /** Returns a bound descriptor that does not listen yet: nobody gets in under the umask. Needs epoll. */
-int bind(SocketAccess access) throws IOException {
-Socket socket = Socket.newSocketDomain();
-try {
-socket.bind(new DomainSocketAddress(boundPath()));
-setAccess(access);
-return socket.intValue();
-} catch (IOException refused) { socket.close(); throw refused; }
-}
+    /**
+     * Returns a bound descriptor that does not listen yet: nobody gets in under the umask. Needs
+     * epoll.
+     */
+    int bind(SocketAccess access) throws IOException {
+        Socket socket = Socket.newSocketDomain();
+        try {
+            socket.bind(new DomainSocketAddress(boundPath()));
+            setAccess(access);
+            return socket.intValue();
+        } catch (IOException refused) {
+            socket.close();
+            throw refused;
+        }
+    }
 
-/** After the bind: sets who may connect. */
+    /** After the bind: sets who may connect. */
     void setAccess(SocketAccess access) throws IOException {
         identity = attributes(bound).fileKey();
         if (access.uid() >= 0) {

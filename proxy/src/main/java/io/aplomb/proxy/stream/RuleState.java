@@ -1,12 +1,12 @@
 package io.aplomb.proxy.stream;
 
-import java.util.ArrayList;
 import io.aplomb.base.SourcePosition;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.Rule;
 import io.aplomb.proxy.cache.CacheTransaction;
 import io.aplomb.proxy.net.Task;
 import io.aplomb.sample.facts.RuleFacts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -176,13 +176,15 @@ public final class RuleState implements RuleFacts {
     }
 
     /** Who gets a copy of the request. */
-public List<HttpAction.Mirror> mirrors() { return mirrors; }
+    public List<HttpAction.Mirror> mirrors() {
+        return mirrors;
+    }
 
-/** One copy for each backend: its last rule counts. */
-public void mirror(HttpAction.Mirror wanted) {
-mirrors = new ArrayList<>(mirrors);
-mirrors.removeIf(each -> each.backend().equals(wanted.backend()));
-mirrors.add(wanted);
+    /** One copy for each backend: its last rule counts. */
+    public void mirror(HttpAction.Mirror wanted) {
+        mirrors = new ArrayList<>(mirrors);
+        mirrors.removeIf(each -> each.backend().equals(wanted.backend()));
+        mirrors.add(wanted);
     }
 
     /** Null until a {@code cache-use} has run. */

@@ -25,9 +25,12 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
     private final Trust trust;
     private final ClientVerification clients;
-    private final @Nullable String verifyHost; private final int maxDepth;
+    private final @Nullable String verifyHost;
+    private final int maxDepth;
 
-    private PeerTrust(Trust trust, ClientVerification clients, @Nullable String verifyHost, int maxDepth) { this.maxDepth = maxDepth;
+    private PeerTrust(
+            Trust trust, ClientVerification clients, @Nullable String verifyHost, int maxDepth) {
+        this.maxDepth = maxDepth;
         this.trust = trust;
         this.clients = clients;
         this.verifyHost = verifyHost;
@@ -41,7 +44,10 @@ final class PeerTrust extends X509ExtendedTrustManager {
             throws GeneralSecurityException {
         return settings.verify()
                 ? new PeerTrust(
-                        files.trust(settings), ClientVerification.NONE, settings.verifyHost(), settings.maxDepth())
+                        files.trust(settings),
+                        ClientVerification.NONE,
+                        settings.verifyHost(),
+                        settings.maxDepth())
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
     }
 
@@ -59,16 +65,17 @@ final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     Verification ofClient(List<X509Certificate> sent) {
-        return verify(sent, ChainVerifier.Purpose.CLIENT); }
+        return verify(sent, ChainVerifier.Purpose.CLIENT);
+    }
 
-private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose purpose) { Verification found = ChainVerifier.verify(sent, trust, purpose, Instant.now());
+    private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose purpose) {
+        Verification found = ChainVerifier.verify(sent, trust, purpose, Instant.now());
         // As in OpenSSL, neither the peer's own certificate nor the root counts.
         if (found.path().size() - 2 <= maxDepth) {
             return found;
         }
         List<Verification.Fault> faults = new ArrayList<>(found.faults());
-        faults.addFirst(
-                new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
+        faults.addFirst(new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
         return new Verification(found.path(), List.copyOf(faults));
     }
 
@@ -137,8 +144,7 @@ private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose pu
      */
     private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
             throws CertificateException {
-        Verification found =
-                verify(List.of(chain), ChainVerifier.Purpose.SERVER);
+        Verification found = verify(List.of(chain), ChainVerifier.Purpose.SERVER);
         if (!found.faults().isEmpty()) {
             throw new RejectedCertificate(
                             found.faults().getFirst().error().name(),

@@ -139,7 +139,9 @@ record TlsFiles(
         if (clients.verify() == TlsServer.Verify.NONE) {
             return Trust.NONE;
         }
-        if (clients.caFile() == null && clients.caVerifyFile() == null && clients.ignoredAtLeaf().isEmpty()) {
+        if (clients.caFile() == null
+                && clients.caVerifyFile() == null
+                && clients.ignoredAtLeaf().isEmpty()) {
             throw new GeneralSecurityException("verify is enabled but no CA file specified");
         }
         List<X509Certificate> named = authoritiesIn(clients.caFile());

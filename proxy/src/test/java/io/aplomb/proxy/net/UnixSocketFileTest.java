@@ -1,21 +1,28 @@
 package io.aplomb.proxy.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import org.junit.jupiter.api.io.TempDir;
+
 import io.aplomb.linux.Descriptors;
 import io.aplomb.model.proxy.SocketAccess;
 import io.netty.channel.epoll.Epoll;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class UnixSocketFileTest {
-@Test void bind_withAMode_hasItBeforeAnybodyCanConnect(@TempDir Path folder) throws Exception {
-Epoll.ensureAvailability();
-UnixSocketFile file = new UnixSocketFile(folder.resolve("s").toString());
-int descriptor = file.bind(new SocketAccess(0600, -1, -1, null, null));
-try {
-assertThat(Files.getPosixFilePermissions(Path.of(file.boundPath()))).isEqualTo(PosixFilePermissions.fromString("rw-------"));
-assertThat(Descriptors.isListening(descriptor)).isFalse();
-} finally { Descriptors.close(descriptor); }
-}}
+    @Test
+    void bind_withAMode_hasItBeforeAnybodyCanConnect(@TempDir Path folder) throws Exception {
+        Epoll.ensureAvailability();
+        UnixSocketFile file = new UnixSocketFile(folder.resolve("s").toString());
+        int descriptor = file.bind(new SocketAccess(0600, -1, -1, null, null));
+        try {
+            assertThat(Files.getPosixFilePermissions(Path.of(file.boundPath())))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            assertThat(Descriptors.isListening(descriptor)).isFalse();
+        } finally {
+            Descriptors.close(descriptor);
+        }
+    }
+}

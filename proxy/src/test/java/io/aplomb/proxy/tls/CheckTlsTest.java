@@ -128,7 +128,8 @@ final class CheckTlsTest {
                 null,
                 null,
                 false,
-                false, Integer.MAX_VALUE);
+                false,
+                Integer.MAX_VALUE);
     }
 
     private static String file(String name) {

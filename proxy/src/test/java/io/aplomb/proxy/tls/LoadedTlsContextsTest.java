@@ -116,7 +116,8 @@ final class LoadedTlsContextsTest {
                         null,
                         null,
                         false,
-                        false, Integer.MAX_VALUE);
+                        false,
+                        Integer.MAX_VALUE);
         LoadedTlsContexts contexts =
                 LoadedTlsContexts.load(List.of(bind), List.of(target(authority)));
         Issued proof = Issued.root("proof");
@@ -263,7 +264,8 @@ final class LoadedTlsContextsTest {
                 null,
                 null,
                 false,
-                false, Integer.MAX_VALUE);
+                false,
+                Integer.MAX_VALUE);
     }
 
     private static TlsClient careless() {
@@ -272,8 +274,22 @@ final class LoadedTlsContextsTest {
 
     private static TlsClient client(boolean verify, @Nullable String authority) {
         return new TlsClient(
-                verify, authority, null, null, null, null, List.of(), List.of(), null, null, null,
-                null, null, false, false, Integer.MAX_VALUE);
+                verify,
+                authority,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null,
+                null,
+                null,
+                null,
+                null,
+                false,
+                false,
+                Integer.MAX_VALUE);
     }
 
     private static Server target(TlsClient tls) {

@@ -1,7 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.base.net.IpAddress;
-import io.aplomb.sample.Octets;
 import io.aplomb.formats.haproxy.value.Address;
 import io.aplomb.formats.haproxy.value.Address.Family;
 import io.aplomb.formats.haproxy.value.Address.Ports;
@@ -10,6 +9,7 @@ import io.aplomb.formats.haproxy.value.AddressParser;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.sample.Octets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

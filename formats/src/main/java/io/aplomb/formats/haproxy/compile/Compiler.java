@@ -42,6 +42,7 @@ final class Compiler {
                         new Expressions(new ResolverResources(relative), diagnostics),
                         new GlobalDraft(),
                         new SharedSections());
+        load.global().verifyServers = options.verifiesServers();
         this.directives = new Directives(load);
     }
 
@@ -61,6 +62,10 @@ final class Compiler {
         refuseWarnings(tree);
         if (diagnostics.hasErrors()) {
             return null;
+        }
+        if (load.options().startsWithUnknownNames()) {
+            proxies.forEach(
+                    proxy -> proxy.backend.servers.forEach(server -> server.naming.allowNone()));
         }
         ProxyConfig config =
                 new Assembler(load)

@@ -1,9 +1,9 @@
 package io.aplomb.formats.haproxy.compile;
 
-import io.aplomb.sample.Octets;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.HttpAction;
+import io.aplomb.sample.Octets;
 import io.aplomb.sample.SampleExpression;
 import io.aplomb.sample.UsePoint;
 import io.aplomb.sample.facts.VariableTarget;
@@ -34,7 +34,9 @@ final class GlobalDirectives {
         registry.on("daemon", (line, global) -> global.daemon = true);
         registry.on("quiet", (line, global) -> global.quiet = true);
         registry.on("debug", (line, global) -> global.debug = true);
-        registry.on("pidfile", (line, global) -> global.pidFile = Octets.decodeUtf8(only(line, "a path")));
+        registry.on(
+                "pidfile",
+                (line, global) -> global.pidFile = Octets.decodeUtf8(only(line, "a path")));
         registry.on("user", (line, global) -> global.user = only(line, "a user name"));
         registry.on("group", (line, global) -> global.group = only(line, "a group name"));
         registry.on("uid", (line, global) -> global.uid = number(line, "a user number"));
@@ -60,7 +62,8 @@ final class GlobalDirectives {
                 (line, global) -> global.serverStateFile = Octets.decodeUtf8(only(line, "a path")));
         registry.on(
                 "server-state-base",
-                (line, global) -> global.serverStateBase = Octets.decodeUtf8(only(line, "a directory")));
+                (line, global) ->
+                        global.serverStateBase = Octets.decodeUtf8(only(line, "a directory")));
     }
 
     private static void limits(Registry<GlobalDraft> registry) {

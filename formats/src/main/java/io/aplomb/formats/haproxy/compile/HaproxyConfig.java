@@ -34,7 +34,14 @@ public final class HaproxyConfig {
         Map<String, String> variables = new HashMap<>(environment);
         variables.putIfAbsent("HAPROXY_LOCALPEER", options.localPeer());
         variables.putIfAbsent("HAPROXY_STARTUP_VERSION", ReadOptions.LANGUAGE_VERSION);
-ConfigTree tree = ConfigReader.read(sources, ReadOptions.of(variables, options.peerGiven()), diagnostics);
+        ReadOptions reading =
+                new ReadOptions(
+                        variables,
+                        ReadOptions.FEATURES,
+                        ReadOptions.LANGUAGE_VERSION,
+                        options.showsDiagLines(),
+                        options.peerGiven());
+        ConfigTree tree = ConfigReader.read(sources, reading, diagnostics);
         @Nullable ProxyConfig config = new Compiler(files, options, diagnostics).compile(tree);
         List<String> names = sources.stream().map(ConfigSource::name).toList();
         return new LoadResult(

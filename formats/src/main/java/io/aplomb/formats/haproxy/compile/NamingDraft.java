@@ -4,11 +4,14 @@ import io.aplomb.base.net.IpNetwork;
 import io.aplomb.model.proxy.Resolvers;
 import io.aplomb.model.proxy.ServerName;
 import io.aplomb.model.proxy.ServerName.First;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** How the name of a server becomes an address, being read. */
 final class NamingDraft {
+
+    private static final List<First> USUAL = List.of(new First.Last(), new First.OfSystem());
 
     @Nullable Resolvers resolvers;
 
@@ -31,6 +34,12 @@ final class NamingDraft {
         return copy;
     }
 
+    /** As if {@code init-addr} ended with {@code none}. */
+    void allowNone() {
+        first = new ArrayList<>(first == null ? USUAL : first);
+        first.add(new First.Later());
+    }
+
     ServerName build(String name) {
         return new ServerName(
                 name, first(name), resolvers, prefersV4, networks, sharesAddresses, keepsWeight);
@@ -41,6 +50,6 @@ final class NamingDraft {
         if (ServerName.isService(name)) {
             return List.of(new First.Last(), new First.Later());
         }
-        return first == null ? List.of(new First.Last(), new First.OfSystem()) : first;
+        return first == null ? USUAL : first;
     }
 }

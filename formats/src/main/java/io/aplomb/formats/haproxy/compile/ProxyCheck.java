@@ -117,7 +117,8 @@ final class ProxyCheck {
         if (at != null
                 && bind.tls.verify != TlsServer.Verify.NONE
                 && bind.tls.caFile == null
-                && bind.tls.caVerifyFile == null && bind.tls.ignoredAtLeaf.isEmpty()) {
+                && bind.tls.caVerifyFile == null
+                && bind.tls.ignoredAtLeaf.isEmpty()) {
             findings.error(
                     at,
                     "client certificates cannot be verified without 'ca-file'",

@@ -1,9 +1,9 @@
 package io.aplomb.formats.haproxy.compile;
 
-import io.aplomb.sample.Octets;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.Proxy;
+import io.aplomb.sample.Octets;
 import java.util.List;
 
 /** What every proxy section may say about itself: mode, state, limits (manual 4.2). */
@@ -42,7 +42,8 @@ final class ProxyDirectives {
                 (line, proxy) ->
                         proxy.backend.serverStateName =
                                 line.takeIf("use-backend-name") || !line.hasNext()
-                                        ? null : Octets.decodeUtf8(line.text("a name")));
+                                        ? null
+                                        : Octets.decodeUtf8(line.text("a name")));
     }
 
     private static int connections(Line line) throws Refusal {

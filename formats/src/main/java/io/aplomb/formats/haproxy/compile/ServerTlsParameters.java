@@ -32,8 +32,11 @@ final class ServerTlsParameters {
                                 line.oneOf("verify mode", List.of("none", "required"))
                                         .equals("required"));
         registry.on("verifyhost", (line, server) -> server.tls.verifyHost = line.text("a name"));
-        registry.on("verify-depth", (line, server) -> server.tls.maxDepth = line.integer("a depth", 0, Integer.MAX_VALUE));
-registry.on("no-verifyhost", (line, server) -> server.tls.verifyHost = null);
+        registry.on(
+                "verify-depth",
+                (line, server) ->
+                        server.tls.maxDepth = line.integer("a depth", 0, Integer.MAX_VALUE));
+        registry.on("no-verifyhost", (line, server) -> server.tls.verifyHost = null);
         registry.on(
                 "sni",
                 (line, server) ->

@@ -1,8 +1,8 @@
 package io.aplomb.formats.haproxy.compile;
 
-import io.aplomb.model.proxy.TlsServer;
 import io.aplomb.model.proxy.GlobalSettings.TlsDefaults;
 import io.aplomb.model.proxy.TlsClient;
+import io.aplomb.model.proxy.TlsServer;
 import io.aplomb.sample.SampleExpression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,8 @@ final class TlsClientDraft {
     @Nullable String curves;
     @Nullable String minVersion;
     @Nullable String maxVersion;
-    boolean noReuse; int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
+    boolean noReuse;
+    int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
 
     /** Null: as {@code ssl-default-server-options} says. */
     @Nullable Boolean noTickets;
@@ -59,7 +60,8 @@ final class TlsClientDraft {
         copy.minVersion = minVersion;
         copy.maxVersion = maxVersion;
         copy.noReuse = noReuse;
-        copy.maxDepth = maxDepth; return copy;
+        copy.maxDepth = maxDepth;
+        return copy;
     }
 
     boolean verifies(TlsDefaults defaults) {
@@ -83,6 +85,7 @@ final class TlsClientDraft {
                 minVersion == null ? defaults.serverMinVersion() : minVersion,
                 maxVersion == null ? defaults.serverMaxVersion() : maxVersion,
                 noReuse,
-                noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets, maxDepth);
+                noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets,
+                maxDepth);
     }
 }

@@ -28,14 +28,15 @@ final class TransferActions {
     private static HttpAction mirror(Line line, Load load) throws Refusal {
         Word backend = line.take("the name of a backend");
         boolean withBody = true;
-int copies = DEFAULT_COPIES;
+        int copies = DEFAULT_COPIES;
         int bodyBytes = DEFAULT_COPIED_BODY_BYTES;
         while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
             switch (line.oneOf("parameter", List.of("max", "max-body", "no-body"))) {
-case "max" -> copies = line.integer("a number of requests", 1, Integer.MAX_VALUE);
-case "max-body" -> bodyBytes = line.size("a size such as 64k", MAX_COPIED_BODY_BYTES);
-default -> withBody = false;
-}
+                case "max" -> copies = line.integer("a number of requests", 1, Integer.MAX_VALUE);
+                case "max-body" ->
+                        bodyBytes = line.size("a size such as 64k", MAX_COPIED_BODY_BYTES);
+                default -> withBody = false;
+            }
         }
         load.shared().mirrors.add(backend);
         return new HttpAction.Mirror(backend.text(), copies, bodyBytes, withBody);

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The variables while a configuration is read, and where the reading is. Values are octets, as the text they become part of; outside they are Unicode. For one thread. */
+/**
+ * The variables while a configuration is read, and where the reading is. Values are octets, as the
+ * text they become part of; outside they are Unicode. For one thread.
+ */
 final class Environment {
 
     private final Map<String, String> variables;
@@ -16,7 +19,7 @@ final class Environment {
 
     Environment(Map<String, String> initial) {
         variables = new HashMap<>(initial);
-variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
+        variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
     }
 
     void at(String fileName, int lineNumber) {
@@ -64,7 +67,7 @@ variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
 
     Map<String, String> snapshot() {
         Map<String, String> unicode = new HashMap<>(variables);
-unicode.replaceAll((_, value) -> Octets.decodeUtf8(value));
-return Map.copyOf(unicode);
+        unicode.replaceAll((_, value) -> Octets.decodeUtf8(value));
+        return Map.copyOf(unicode);
     }
 }

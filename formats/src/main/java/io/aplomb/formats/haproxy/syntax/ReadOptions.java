@@ -10,10 +10,14 @@ import java.util.Set;
  * @param features what {@code feature(NAME)} is true for
  * @param version the HAProxy version whose language is spoken, for {@code version_atleast()}
  * @param diag whether {@code .diag} lines speak (HAProxy's {@code -dD})
-* @param peerGiven whether {@code -L} overrules {@code localpeer}
+ * @param peerGiven whether {@code -L} overrules {@code localpeer}
  */
 public record ReadOptions(
-        Map<String, String> environment, Set<String> features, String version, boolean diag, boolean peerGiven) {
+        Map<String, String> environment,
+        Set<String> features,
+        String version,
+        boolean diag,
+        boolean peerGiven) {
 
     /** The newest HAProxy whose grammar is taken whole; decides the version predicates. */
     public static final String LANGUAGE_VERSION = "3.2.0";
@@ -62,8 +66,6 @@ public record ReadOptions(
     }
 
     public static ReadOptions of(Map<String, String> environment) {
-        return of(environment, false); }
-
-public static ReadOptions of(Map<String, String> environment, boolean peerGiven) { return new ReadOptions(environment, FEATURES, LANGUAGE_VERSION, false, peerGiven);
+        return new ReadOptions(environment, FEATURES, LANGUAGE_VERSION, false, false);
     }
 }

@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
 final class TreeBuilder {
 
     private final Diagnostics diagnostics;
-    private final Environment environment; private final boolean peerGiven;
+    private final Environment environment;
+    private final boolean peerGiven;
     private final List<Section> sections = new ArrayList<>();
     private final List<Statement> statements = new ArrayList<>();
     private @Nullable Section open;
 
-    TreeBuilder(Diagnostics diagnostics, Environment environment, boolean peerGiven) { this.peerGiven = peerGiven;
+    TreeBuilder(Diagnostics diagnostics, Environment environment, boolean peerGiven) {
+        this.peerGiven = peerGiven;
         this.diagnostics = diagnostics;
         this.environment = environment;
     }
@@ -140,8 +142,12 @@ final class TreeBuilder {
     private void changeEnvironment(Statement statement) {
         String name = statement.text(1);
         switch (statement.keyword().text()) {
-            case "localpeer" -> { if (!peerGiven) { environment.set("HAPROXY_LOCALPEER", name); } }
-case "setenv" -> {
+            case "localpeer" -> {
+                if (!peerGiven) {
+                    environment.set("HAPROXY_LOCALPEER", name);
+                }
+            }
+            case "setenv" -> {
                 if (statement.size() >= 3) {
                     environment.set(name, statement.text(2));
                 }

@@ -1,11 +1,11 @@
 package io.aplomb.formats.haproxy.value;
 
-import io.aplomb.sample.Octets;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.formats.haproxy.value.Address.Family;
 import io.aplomb.formats.haproxy.value.Address.Ports;
 import io.aplomb.formats.haproxy.value.Address.Transport;
 import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.sample.Octets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -138,7 +138,11 @@ public final class AddressParser {
                     "a datagram address is not acceptable in '" + whole + "'");
         }
         return switch (prefix.family()) {
-            case UNIX -> local(new EndpointSpec.Unix(Octets.decodeUtf8(notEmpty(rest))), transport, Family.UNIX);
+            case UNIX ->
+                    local(
+                            new EndpointSpec.Unix(Octets.decodeUtf8(notEmpty(rest))),
+                            transport,
+                            Family.UNIX);
             case ABSTRACT_UNIX ->
                     local(
                             new EndpointSpec.AbstractUnix(Octets.decodeUtf8(notEmpty(rest))),
@@ -151,7 +155,10 @@ public final class AddressParser {
                             prefix.family());
             case ANY ->
                     rest.startsWith("/")
-                            ? local(new EndpointSpec.Unix(Octets.decodeUtf8(rest)), transport, Family.UNIX)
+                            ? local(
+                                    new EndpointSpec.Unix(Octets.decodeUtf8(rest)),
+                                    transport,
+                                    Family.UNIX)
                             : inet(rest, transport, Family.ANY);
             case IPV4, IPV6 -> inet(rest, transport, prefix.family());
         };

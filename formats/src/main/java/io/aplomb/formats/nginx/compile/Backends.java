@@ -96,9 +96,10 @@ final class Backends {
             List<String> words = new ArrayList<>(List.of("server"));
             words.addAll(server.words());
             words.addAll(treatment.serverOptions());
-if (treatment.verifiesServers()) {
-// The default of proxy_ssl_name.
-words.addAll(List.of("verifyhost", upstream.name().replaceFirst(":[0-9]+$", ""))); }
+            if (treatment.verifiesServers()) {
+                // The default of proxy_ssl_name.
+                words.addAll(List.of("verifyhost", upstream.name().replaceFirst(":[0-9]+$", "")));
+            }
             if (upstream.servers().size() > 1) {
                 words.addAll(server.patience());
             }

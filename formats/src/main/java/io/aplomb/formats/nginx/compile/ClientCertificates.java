@@ -15,9 +15,8 @@ final class ClientCertificates {
 
     private static final List<String> MODES = List.of("on", "off", "optional", "optional_no_ca");
 
-/** OpenSSL's errors that say only that no trusted authority was found. */
-private static final String NO_AUTHORITY = "18,19,20,21";
-
+    /** OpenSSL's errors that say only that no trusted authority was found. */
+    private static final String NO_AUTHORITY = "18,19,20,21";
 
     private static final int DEFAULT_DEPTH = 1;
 
@@ -41,16 +40,26 @@ private static final String NO_AUTHORITY = "18,19,20,21";
                 throw findings.unknown(mode, "mode", mode.text(), MODES);
             }
             List<String> words = new ArrayList<>(List.of("verify", "optional"));
-Word authorities = server.level().value("ssl_client_certificate").orElse(null);
-if (mode.is("optional_no_ca")) { words.addAll(List.of("crt-ignore-err", NO_AUTHORITY, "ca-ignore-err", NO_AUTHORITY)); }
-else if (authorities == null) { throw findings.refuse(mode, "it is not said who signs the certificates of clients", "write: ssl_client_certificate FILE;"); }
-if (authorities != null) { words.addAll(List.of("ca-file", path.apply(authorities))); }
+            Word authorities = server.level().value("ssl_client_certificate").orElse(null);
+            if (mode.is("optional_no_ca")) {
+                words.addAll(
+                        List.of("crt-ignore-err", NO_AUTHORITY, "ca-ignore-err", NO_AUTHORITY));
+            } else if (authorities == null) {
+                throw findings.refuse(
+                        mode,
+                        "it is not said who signs the certificates of clients",
+                        "write: ssl_client_certificate FILE;");
+            }
+            if (authorities != null) {
+                words.addAll(List.of("ca-file", path.apply(authorities)));
+            }
             server.level()
                     .value("ssl_crl")
                     .ifPresent(file -> words.addAll(List.of("crl-file", path.apply(file))));
             words.addAll(List.of("verify-depth", String.valueOf(depth(server, findings))));
             if (!agreed.isEmpty() && !agreed.equals(words)) {
-                throw findings.refuse(authorities == null ? mode : authorities,
+                throw findings.refuse(
+                        authorities == null ? mode : authorities,
                         "another server of this address trusts other clients",
                         "give each its own address, or both the same ssl_client_certificate, ssl_crl and ssl_verify_depth; optional_no_ca goes for all or none");
             }

@@ -35,9 +35,13 @@ final class Mirroring {
         if (lines.isEmpty() || lines.getFirst().at(0).is("off") || location.pass().isEmpty()) {
             return;
         }
-        for (Directive line : lines) { write(line.at(0), named(line.at(0), server), location, guard, text); } }
+        for (Directive line : lines) {
+            write(line.at(0), named(line.at(0), server), location, guard, text);
+        }
+    }
 
-private void write(Word uri, Location mirror, Location location, Guard guard, Text text) throws Refusal {
+    private void write(Word uri, Location mirror, Location location, Guard guard, Text text)
+            throws Refusal {
         Word address = mirror.pass().orElseThrow().at(0);
         SectionDraft copy = new SectionDraft(SectionKind.BACKEND, uri, "copy");
         restoreHeaders(location, copy, text);
@@ -51,8 +55,11 @@ private void write(Word uri, Location mirror, Location location, Guard guard, Te
                 new Passing(copy, copy, backends, findings)
                         .prepare(mirror, address, Guard.ALWAYS, text);
         String backend = backends.forCopies(target.upstream(), target.treatment(), copy);
-if (location.level().isOn("mirror_request_body", true)) { rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY); }
-else { rules.add(guard, uri, "http-request", "mirror", backend, "no-body"); }
+        if (location.level().isOn("mirror_request_body", true)) {
+            rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY);
+        } else {
+            rules.add(guard, uri, "http-request", "mirror", backend, "no-body");
+        }
     }
 
     private Location named(Word uri, VirtualServer server) throws Refusal {

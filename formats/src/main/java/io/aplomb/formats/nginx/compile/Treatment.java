@@ -60,9 +60,11 @@ record Treatment(
         return new Treatment(http, lines, serverOptions, mostTries, false);
     }
 
-    boolean verifiesServers() { return serverOptions.contains("ca-file"); }
+    boolean verifiesServers() {
+        return serverOptions.contains("ca-file");
+    }
 
-int tries(int servers) {
+    int tries(int servers) {
         return mostTries == 0 ? servers : Math.min(mostTries, servers);
     }
 
@@ -255,7 +257,11 @@ int tries(int servers) {
                                                     level.value("proxy_ssl_verify").orElseThrow(),
                                                     "it is not said who signs the certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
-            options.addAll(List.of("verify", "required", "ca-file", authority.text())); options.addAll(List.of("verify-depth", level.value("proxy_ssl_verify_depth").map(Word::text).orElse("1")));
+            options.addAll(List.of("verify", "required", "ca-file", authority.text()));
+            options.addAll(
+                    List.of(
+                            "verify-depth",
+                            level.value("proxy_ssl_verify_depth").map(Word::text).orElse("1")));
         } else {
             options.addAll(List.of("verify", "none"));
         }

@@ -44,7 +44,6 @@ final class Variables {
                     entry("ssl_protocol", "ssl_fc_protocol"),
                     entry("ssl_cipher", "ssl_fc_cipher"),
                     entry("ssl_server_name", "ssl_fc_sni"),
-                    
                     entry("ssl_client_serial", "ssl_c_serial,hex"),
                     entry("ssl_client_fingerprint", "ssl_c_sha1,hex,lower"),
                     entry("ssl_client_s_dn", "ssl_c_s_dn(,0,rfc2253)"),
@@ -57,10 +56,11 @@ final class Variables {
                     "request_id", "uuid,regsub(-,,g)");
 
     /** A format for the client's certificate in PEM (RFC 7468), percent-encoded. */
-private static final String ESCAPED_PEM = "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64,regsub('(.{1,64})','\\1%0A',g),"
-+ "regsub('\\+',%2B,g),regsub(/,%2F,g),regsub(=,%3D,g)]-----END%%20CERTIFICATE-----%%0A";
+    private static final String ESCAPED_PEM =
+            "-----BEGIN%%20CERTIFICATE-----%%0A%[ssl_c_der,base64,regsub('(.{1,64})','\\1%0A',g),"
+                    + "regsub('\\+',%2B,g),regsub(/,%2F,g),regsub(=,%3D,g)]-----END%%20CERTIFICATE-----%%0A";
 
-/** Those made of text and samples: a line for each case, the last that applies counts. */
+    /** Those made of text and samples: a line for each case, the last that applies counts. */
     private static final Map<String, List<List<String>>> COMPOSED =
             Map.of(
                     "proxy_add_x_forwarded_for",
@@ -82,9 +82,16 @@ private static final String ESCAPED_PEM = "-----BEGIN%%20CERTIFICATE-----%%0A%[s
                             List.of(
                                     ":%[dst_port]",
                                     "if", "{", "ssl_fc", "}", "!{", "dst_port", "443", "}")),
-                    "ssl_client_verify", List.of(List.of("%[ssl_c_used,iif(SUCCESS,NONE)]"), failed("1:", "unable to verify the first certificate"), failed("18", "self-signed certificate"), failed("19", "self-signed certificate in certificate chain"), failed("20", "unable to get local issuer certificate")),
-"ssl_client_escaped_cert", List.of(List.of(""), List.of(ESCAPED_PEM, "if", "{", "ssl_c_used", "}")),
-"server_protocol",
+                    "ssl_client_verify",
+                    List.of(
+                            List.of("%[ssl_c_used,iif(SUCCESS,NONE)]"),
+                            failed("1:", "unable to verify the first certificate"),
+                            failed("18", "self-signed certificate"),
+                            failed("19", "self-signed certificate in certificate chain"),
+                            failed("20", "unable to get local issuer certificate")),
+                    "ssl_client_escaped_cert",
+                    List.of(List.of(""), List.of(ESCAPED_PEM, "if", "{", "ssl_c_used", "}")),
+                    "server_protocol",
                     List.of(List.of("HTTP/%[req.ver]")));
 
     private final SectionDraft memory;
@@ -226,5 +233,7 @@ private static final String ESCAPED_PEM = "-----BEGIN%%20CERTIFICATE-----%%0A%[s
         return "var(txn." + name + ")";
     }
 
-private static List<String> failed(String errors, String reason) { return List.of("FAILED:" + reason, "if", "{", "ssl_c_verify", errors, "}"); }
+    private static List<String> failed(String errors, String reason) {
+        return List.of("FAILED:" + reason, "if", "{", "ssl_c_verify", errors, "}");
+    }
 }

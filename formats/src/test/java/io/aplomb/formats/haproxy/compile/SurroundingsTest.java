@@ -1,19 +1,27 @@
 package io.aplomb.formats.haproxy.compile;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.Map;
-import java.util.List;
-import io.aplomb.sample.Octets;
+
 import io.aplomb.formats.haproxy.syntax.ConfigSource;
 import io.aplomb.model.proxy.ProxyConfig;
+import io.aplomb.model.proxy.Server;
+import io.aplomb.model.proxy.ServerName;
+import io.aplomb.sample.Octets;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 /** What a configuration takes from the process, and gives back to the system. */
 class SurroundingsTest {
-@Test void letters_beyondAscii_areTheSameWrittenOrInherited() {
-ProxyConfig config = load("host",
-                """
+    @Test
+    void letters_beyondAscii_areTheSameWrittenOrInherited() {
+        ProxyConfig config =
+                load(
+                        "host",
+                        """
                 global
                 .if streq("$NAME",é)
                     pidfile "/é/$NAME"
@@ -22,19 +30,45 @@ ProxyConfig config = load("host",
                 .endif
                 """);
 
-assertThat(config.global().process().pidFile()).isEqualTo("/é/é");
-assertThat(config.global().statsSockets().getFirst().address()).endsWith("/é/é");
-assertThat(config.environment()).containsEntry("BOTH", "éé");
+        assertThat(config.global().process().pidFile()).isEqualTo("/é/é");
+        assertThat(config.global().statsSockets().getFirst().address()).endsWith("/é/é");
+        assertThat(config.environment()).containsEntry("BOTH", "éé");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"host, a", "b, b"})
+    void localpeer_countsUnlessTheCommandLineNamesOne(String given, String local) {
+        ProxyConfig config =
+                load(
+                        given,
+                        "global\nlocalpeer a\npeers p\npeer a 127.0.0.1:1\npeer b 127.0.0.1:2\n");
+
+        assertThat(config.environment()).containsEntry("HAPROXY_LOCALPEER", local);
+        assertThat(requireNonNull(config.peers().get("p")).localPeer()).isEqualTo(local);
+    }
+
+    @Test
+    void debugFlags_letServersDoWithoutVerificationAndAddress() {
+        Server server =
+                requireNonNull(
+                                load("host", "backend b\nserver s a.test:1 ssl\n", "-dV", "-dr")
+                                        .proxies()
+                                        .getFirst()
+                                        .backend())
+                        .servers()
+                        .getFirst();
+
+        assertThat(requireNonNull(server.tls()).verify()).isFalse();
+        assertThat(requireNonNull(server.naming()).first()).endsWith(new ServerName.First.Later());
+    }
+
+    private static ProxyConfig load(String peer, String text, String... flags) {
+        return requireNonNull(
+                HaproxyConfig.load(
+                                List.of(new ConfigSource("f", Octets.encodeUtf8(text))),
+                                Map.of("NAME", "é"),
+                                new MemoryFiles(Map.of()),
+                                new LoadOptions("host", peer, 0, 0, List.of(flags)))
+                        .config());
+    }
 }
-
-@ParameterizedTest @CsvSource({"host, a", "b, b"})
-void localpeer_countsUnlessTheCommandLineNamesOne(String given, String local) {
-ProxyConfig config = load(given, "global\nlocalpeer a\npeers p\npeer a 127.0.0.1:1\npeer b 127.0.0.1:2\n");
-
-assertThat(config.environment()).containsEntry("HAPROXY_LOCALPEER", local);
-assertThat(config.peers().get("p").localPeer()).isEqualTo(local);
-}
-
-private static ProxyConfig load(String peer, String text) {
-return HaproxyConfig.load(List.of(new ConfigSource("f", Octets.encodeUtf8(text))), Map.of("NAME", "é"), new MemoryFiles(Map.of()), new LoadOptions("host", peer, 0, 0)).config();
-}}
