@@ -558,7 +558,7 @@ final class ResponseDownload {
         ServerConnection server = exchange.server();
         early =
                 clientKeeps
-                        && !exchange.upload().isFinished()
+                        && (!exchange.upload().isFinished() || server.awaitsWindow())
                         && body.kind() != BodyKind.TUNNEL
                         && server.isQuiet()
                         && !exchange.client().inputEnded();
@@ -566,6 +566,9 @@ final class ResponseDownload {
             // The server may take the rest of the body for a request, and the next one for its end.
             server.makePrivate();
             server.resumeReading();
+            if (exchange.upload().isFinished()) {
+                server.whenSent(this::endsWithUpload);
+            }
             exchange.armTimers();
             return;
         }

@@ -473,6 +473,24 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
+    /** Whether it is a stream with output that a close would lose. */
+    boolean awaitsWindow() {
+        return channel() instanceof StreamChannel stream && stream.hasUnsent();
+    }
+
+    /** Runs a task after what was written has gone out, unless it is closed by then. */
+    void whenSent(Runnable task) {
+        Runnable unlessClosed =
+                () -> {
+                    if (!closed) {
+                        task.run();
+                    }
+                };
+        context()
+                .writeAndFlush(Unpooled.EMPTY_BUFFER)
+                .addListener(_ -> loop().execute(unlessClosed));
+    }
+
     /** Tells the server that nothing more will be sent, after what was written. */
     void finishSending() {
         if (closed) {

@@ -66,6 +66,12 @@ public final class StreamChannel extends VirtualChannel {
                 && own.stream.isUnprocessed();
     }
 
+    /** Whether something that was written has not become frames yet. */
+    public boolean hasUnsent() {
+        ChannelOutboundBuffer written = unsafe().outboundBuffer();
+        return written != null && written.totalPendingWriteBytes() > 0;
+    }
+
     void carry(FramedStream next) {
         stream = next;
     }

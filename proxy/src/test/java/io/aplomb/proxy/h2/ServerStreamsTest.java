@@ -329,4 +329,21 @@ class ServerStreamsTest {
                     .isEqualTo(Frames.number(5) + calm);
         }
     }
+
+    @Test
+    void upload_answeredWhileItWaitsForItsWindow_arrivesWhole() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = before(origin, "");
+                Wire client =
+                        proxy.connect("f")
+                                .send(
+                                        "PUT / HTTP/1.1\r\nHost: h\r\nContent-Length: 4\r\n\r\nbody")) {
+            Wire server = greeted(origin, "\0\4" + Frames.number(0));
+            answer(server, 1);
+            client.expect("HTTP/1.1 204");
+            assertThat(Frames.await(server.send(Frames.windowUpdate(1, 4)), Frames.DATA))
+                    .isEqualTo("body");
+            assertThat(proxy.nextLog()).startsWith("204 --");
+        }
+    }
 }
