@@ -40,7 +40,7 @@ public final class Upgrades {
             return false;
         }
         if (!isWebSocket(request) || (request.majorVersion() == 2 && lacksKey(request))) {
-            return request.isUpgrade();
+            return request.isUpgrade() && response.isUpgrade();
         }
         // A client of HTTP/2 has not chosen the key, and cannot verify the answer.
         return request.majorVersion() == 2

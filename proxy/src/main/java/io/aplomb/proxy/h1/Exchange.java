@@ -394,7 +394,11 @@ final class Exchange implements Dispatch.Owner {
     /** The client will send no more, but may still read. */
     void clientEnded() {
         switch (state) {
-            case WAITING_FOR_BODY, PAUSED -> endGone(ErrorKind.REQUEST_ABORTED);
+            case WAITING_FOR_BODY -> {
+                rules.bodyAborted();
+                endGone(ErrorKind.REQUEST_ABORTED);
+            }
+            case PAUSED -> endGone(ErrorKind.REQUEST_ABORTED);
             case TARPIT -> timeIsOver();
             case DISPATCHING -> {
                 if (upload.isCut(client) || stream.backendConfig().http().abortOnClose()) {

@@ -2,6 +2,7 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.RuleSets;
+import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.rules.RequestPhases;
 import io.aplomb.proxy.rules.Verdict;
 import io.aplomb.proxy.rules.Verdict.Plain;
@@ -54,6 +55,13 @@ final class RequestRules implements BufferedBodies {
         return inBackend || enterBackend() ? backend() : null;
     }
 
+    /** As in HAProxy, the request is logged with its backend; but no rule acts on half a body. */
+    void bodyAborted() {
+        if (!inBackend) {
+            var _ = enterBackend();
+        }
+    }
+
     /** The request is over. */
     void end() {
         BackendRuntime backend = stream.backendRuntime();
@@ -84,6 +92,11 @@ final class RequestRules implements BufferedBodies {
     }
 
     private Verdict backend() {
+        if (stream.backendConfig().mode() != Proxy.Mode.HTTP) {
+            ErrorKind.INTERNAL.record(stream);
+            stream.figures().status(ErrorKind.INTERNAL.status());
+            return Plain.CLOSE;
+        }
         Verdict verdict = buffering();
         verdict = verdict.goesOn() ? content(stream.backendConfig()) : verdict;
         verdict = verdict.goesOn() ? RequestPhases.backend(stream) : verdict;

@@ -17,8 +17,8 @@ enum ReuseOrder {
     UNPROVEN_FIRST;
 
     /**
-     * @param first whether it is the first request of its client's connection, which the client
-     *     does not repeat
+     * @param first whether it is the first request of its client's HTTP/1 connection, which the
+     *     client does not repeat
      */
     static ReuseOrder of(BackendPart backend, boolean first) {
         HttpReuse reuse = backend.httpReuse();

@@ -167,7 +167,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Whether it is one stream of an HTTP/2 connection, for one request. */
     boolean isStream() {
-        return channel() instanceof StreamChannel;
+        return context != null && channel() instanceof StreamChannel;
     }
 
     /** Whether it can carry another request as far as the connection itself tells. */

@@ -199,34 +199,31 @@ final class ServerLease {
         connection = null;
     }
 
-    /** Takes the connection away without closing it. */
-    private @Nullable ServerConnection detach() {
-        epoch++;
-        ServerConnection detached = connection;
-        connection = null;
-        return detached;
-    }
-
     void close() {
-        ServerConnection closing = detach();
+        epoch++;
+        ServerConnection closing = connection;
+        connection = null;
         if (closing != null) {
+            stream.lastServer(closing.isStream() ? closing.server() : null);
             closing.close();
         }
     }
 
     /** The exchange is through with it: keeps it for another request if it can carry one. */
     void giveBack(ClientConnection client) {
-        ServerConnection used = detach();
+        ServerConnection used = connection;
         if (used == null) {
             return;
         }
         int maxReuse = used.server().config().maxReuse();
         boolean exhausted = maxReuse >= 0 && used.requests() > maxReuse;
         if (!used.isUsable() || exhausted) {
-            used.close();
+            close();
             return;
         }
+        connection = null;
         used.giveBack();
+        stream.lastServer(used.server());
         if (used.isPrivate()) {
             client.privateConnections()
                     .keep(used, stream.frontendConfig().http().maxPrivateConnections());

@@ -24,7 +24,9 @@ public final class ResponseCookies {
     /** Deals with the cookies the server set; false when the head has no room for the change. */
     public static boolean manage(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
-        if (config == null || (config.mode() == Mode.PASSIVE && !config.indirect())) {
+        if (config == null
+                || stream.persistence().isIgnored()
+                || (config.mode() == Mode.PASSIVE && !config.indirect())) {
             return true;
         }
         Cookies cookies = new Cookies();

@@ -34,6 +34,8 @@ public enum ErrorKind {
     NO_SERVER(503, Cause.SERVER_ABORT, Phase.CONNECT, Side.CONNECT),
     /** Waited in a queue for longer than {@code timeout queue}. */
     QUEUE_TIMEOUT(503, Cause.SERVER_TIMEOUT, Phase.QUEUE, Side.CONNECT),
+    /** Its server has {@code maxqueue} requests waiting. */
+    QUEUE_FULL(503, Cause.SERVER_ABORT, Phase.QUEUE, Side.CONNECT),
     /** The client left while waiting in a queue. */
     QUEUE_ABORTED(-1, Cause.CLIENT_ABORT, Phase.QUEUE, Side.CLIENT_GONE),
     /** All connection attempts were refused or reset. */

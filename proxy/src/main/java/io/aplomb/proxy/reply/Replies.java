@@ -65,8 +65,8 @@ public final class Replies {
         ErrorReply configured = configured(status, stream);
         return switch (configured) {
             case null -> {
-                boolean keep = builtIn(status, stream, mayKeep);
-                yield Wire.finish(stream, bodyOf(status), keep);
+                builtIn(status, stream);
+                yield Wire.finish(stream, bodyOf(status), mayKeep);
             }
             case ErrorReply.Raw(Bytes message) ->
                     message.length() == 0
@@ -193,8 +193,8 @@ public final class Replies {
         return error(status, stream, mayKeep);
     }
 
-    /** Writes the built-in head; says whether the connection can be kept. */
-    private static boolean builtIn(int status, Stream stream, boolean mayKeep) {
+    /** Writes the built-in head. */
+    private static void builtIn(int status, Stream stream) {
         BuiltInErrors.BuiltInError error = BuiltInErrors.of(status);
         String reason = error == null ? StatusText.of(status) : error.reason();
         HttpHead head = begin(stream, status, reason);
@@ -202,7 +202,9 @@ public final class Replies {
         add(head, "cache-control", "no-cache");
         add(head, "content-type", "text/html");
         // After these two the client and the proxy may not agree on where the next request begins.
-        return mayKeep && status != 400 && status != 408;
+        if (status == 400 || status == 408) {
+            add(head, "connection", "close");
+        }
     }
 
     private static byte[] bodyOf(int status) {

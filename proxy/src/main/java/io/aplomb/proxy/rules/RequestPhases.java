@@ -3,7 +3,6 @@ package io.aplomb.proxy.rules;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
-import io.aplomb.model.proxy.Balance;
 import io.aplomb.model.proxy.Captures;
 import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.model.proxy.HttpAction;
@@ -131,41 +130,8 @@ public final class RequestPhases {
                         && AddressHeaders.add(request, stream)
                         && (application == null || FastCgiRequest.isPossible(application, request));
         StickRules.onRequest(backend, stream);
-        if (backend.part().preferLastServer() || stream.prefersLastServer()) {
-            preferLastServer(backend, stream);
-        }
+
         return done ? Verdict.Plain.CONTINUE : ended(Verdict.Plain.FAILED, stream);
-    }
-
-    /** A preference only: persistence, a hash and too long a queue go first. */
-    private static void preferLastServer(BackendRuntime backend, Stream stream) {
-        ServerRuntime last = stream.lastServer();
-        boolean anyWillDo =
-                switch (backend.part().balance()) {
-                    case Balance.RoundRobin _,
-                            Balance.SmoothRoundRobin _,
-                            Balance.StaticRoundRobin _,
-                            Balance.LeastConnections _,
-                            Balance.First _,
-                            Balance.Random _ ->
-                            true;
-                    default -> false;
-                };
-        if (anyWillDo
-                && stream.persistence().preferred() == null
-                && last != null
-                && last.backendRuntime() == backend
-                && last.usable()
-                && hasRoom(last, backend.config().http().maxKeepAliveQueue())) {
-            stream.persistence().prefer(last, false);
-        }
-    }
-
-    private static boolean hasRoom(ServerRuntime server, @Nullable Integer maxQueue) {
-        return maxQueue == null
-                || server.queued() < maxQueue
-                || server.maxConn() == 0
-                || server.sessions().current() < server.maxConn();
     }
 
     /** The same for TCP, once the content rules have let the session go on. */

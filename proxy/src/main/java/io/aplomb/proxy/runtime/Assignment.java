@@ -14,6 +14,10 @@ public final class Assignment {
         ASSIGNED,
         /** {@link #ticket()} waits in a queue. */
         QUEUED,
+        /**
+         * {@link #server()} is the only one that will do, and has {@code maxqueue} waiting: 503.
+         */
+        QUEUE_FULL,
         /** No server is usable: 503. */
         NO_SERVER
     }
@@ -40,6 +44,10 @@ public final class Assignment {
 
     void queued(Ticket place) {
         set(Outcome.QUEUED, null, place);
+    }
+
+    void queueFull(ServerRuntime chosen) {
+        set(Outcome.QUEUE_FULL, chosen, null);
     }
 
     void noServer() {

@@ -364,18 +364,14 @@ public final class BackendRuntime implements ProxyFacts {
             return;
         }
         int maxQueue = server.config().maxQueue();
-        if (maxQueue > 0 && server.queue().size() >= maxQueue && wish.preferred() == server) {
-            // The server's own queue is full: persistence gives way to any other server.
-            wish.prefer(null, false);
-            ServerRuntime other = rotation.pick(wish.selection().avoid(server));
-            if (other != null && other != server) {
-                take(other, wish, waiter, result);
-                return;
-            }
-            result.queued(enqueue(queue, null, wish, waiter));
-            return;
+        if (maxQueue == 0 || server.queue().size() < maxQueue) {
+            result.queued(enqueue(server.queue(), server, wish, waiter));
+        } else if (wish.preferred() == server && !wish.isBound()) {
+            wish.prefer(null, false).selection().avoid(server);
+            choose(wish, waiter, result);
+        } else {
+            result.queueFull(server);
         }
-        result.queued(enqueue(server.queue(), server, wish, waiter));
     }
 
     /** A request was answered by a server that counts failures. */

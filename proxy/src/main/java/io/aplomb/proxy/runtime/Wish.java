@@ -54,7 +54,7 @@ public final class Wish {
         return this;
     }
 
-    /** Stays in the queue of a server that goes down. */
+    /** Takes no other server when its own goes down while it waits, or has a full queue. */
     public Wish bound(boolean stays) {
         bound = stays;
         return this;

@@ -135,7 +135,7 @@ public final class Stream implements SampleContext {
     /** The exchange is over and logged, and the connection is kept for another one. */
     public void resetForNextRequest() {
         tracked.endRequest();
-        lastServer = server == null ? lastServer : server;
+
         firstRequest = false;
         clearRequest();
         timers.accepted(world.wallClockUs(), world.monotonicNs());
@@ -225,9 +225,13 @@ public final class Stream implements SampleContext {
         return clientMethod;
     }
 
-    /** The server of the connection's request before this one, or null. */
+    /** The server that this client asked last, if it left its connection open; else null. */
     public @Nullable ServerRuntime lastServer() {
         return lastServer;
+    }
+
+    public void lastServer(@Nullable ServerRuntime connected) {
+        lastServer = connected;
     }
 
     /** The server has begun an authentication that goes on with the next request. */

@@ -212,9 +212,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             case ARRIVING -> end();
             case INSPECTING -> inspect();
             case DISPATCHING -> {
-                boolean inVain =
-                        client.bufferedBytes() == 0 && dispatch.state() == Dispatch.State.QUEUED;
-                if (inVain || stream.backendConfig().http().abortOnClose()) {
+                if (waitsInVain() || stream.backendConfig().http().abortOnClose()) {
                     clientBroken();
                 }
             }
@@ -224,6 +222,14 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             }
             case OVER -> {}
         }
+    }
+
+    /** Whether the client has finished without a word, and no connection is being made. */
+    private boolean waitsInVain() {
+        return client.inputEnded()
+                && client.bufferedBytes() == 0
+                && (dispatch.state() == Dispatch.State.QUEUED
+                        || dispatch.state() == Dispatch.State.TURNAROUND);
     }
 
     private void clientBroken() {
@@ -258,6 +264,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         RequestPhases.beforeTcpServer(backend, stream);
         loop.disarm(clientDeadline);
         dispatch.begin(backend);
+        if (waitsInVain()) {
+            clientBroken();
+        }
     }
 
     /** Whether the rules let the session go on now; else it waits or is over. */
@@ -267,7 +276,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
         return switch (verdict) {
             case ACCEPT, EXPECT_PROXY, EXPECT_NETSCALER, FAILED -> {
-                endDelay(clientDeadline);
+                endDelay();
                 yield true;
             }
             case SWITCH_TO_HTTP, SWITCH_TO_HTTP2 -> {
@@ -279,7 +288,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 yield false;
             }
             case MORE_INPUT -> {
-                beginDelay(clientDeadline, delayMs);
+                beginDelay(delayMs);
+                loop.armIn(clientDeadline, frontendTimeouts().clientMs());
                 yield false;
             }
             case SILENT_DROP -> {
@@ -294,17 +304,18 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         };
     }
 
-    private void beginDelay(Deadline deadline, long delayMs) {
+    /** Either {@code inspect-delay} runs in place of the server's timeout. */
+    private void beginDelay(long delayMs) {
         if (!delayRuns) {
             delayRuns = true;
-            loop.armIn(deadline, delayMs);
+            loop.armIn(serverDeadline, delayMs);
         }
     }
 
-    private void endDelay(Deadline deadline) {
+    private void endDelay() {
         delayRuns = false;
         delayOver = false;
-        loop.disarm(deadline);
+        loop.disarm(serverDeadline);
     }
 
     private void upgrade(boolean http2, @Nullable BackendRuntime backend) {
@@ -380,6 +391,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         dropServer();
         FailedHandshake.note(cause, stream);
         dispatch.connectFailed(ErrorKind.CONNECT_FAILED);
+        if (waitsInVain()) {
+            clientBroken();
+        }
     }
 
     void serverEstablished() {
@@ -479,9 +493,9 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         FAILED,
                         SWITCH_TO_HTTP,
                         SWITCH_TO_HTTP2 ->
-                        endDelay(serverDeadline);
+                        endDelay();
                 case MORE_INPUT -> {
-                    beginDelay(serverDeadline, delayMs);
+                    beginDelay(delayMs);
                     return false;
                 }
                 case SILENT_DROP -> {
@@ -642,6 +656,11 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 end();
             }
             case INSPECTING -> {
+                // Where both are due, the rules decide.
+                if (ofClient && loop.leftMs(serverDeadline) != 0) {
+                    fail(ErrorKind.REQUEST_TIMEOUT);
+                    return;
+                }
                 delayOver = true;
                 inspect();
             }

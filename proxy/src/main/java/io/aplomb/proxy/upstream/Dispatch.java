@@ -2,6 +2,7 @@ package io.aplomb.proxy.upstream;
 
 import io.aplomb.base.Check;
 import io.aplomb.http.HttpHead;
+import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.BackendPart;
 import io.aplomb.model.proxy.Balance;
 import io.aplomb.model.proxy.RetryCondition;
@@ -225,6 +226,8 @@ public final class Dispatch {
         if (persistent) {
             PersistenceState persistence = stream.persistence();
             wish.prefer(namesake(persistence.preferred()), persistence.evenIfDown());
+        } else if (previousServer == null) {
+            wish.prefer(LastServer.preferred(target, stream), false);
         }
         ServerRuntime failed = namesake(previousServer);
         if (failed != null) {
@@ -243,6 +246,10 @@ public final class Dispatch {
                 assigned(chosen);
             }
             case QUEUED -> queued(Check.present(assignment.ticket(), "ticket"));
+            case QUEUE_FULL -> {
+                stream.server(assignment.server());
+                fail(ErrorKind.QUEUE_FULL);
+            }
             case NO_SERVER -> fail(ErrorKind.NO_SERVER);
         }
     }
@@ -477,7 +484,12 @@ public final class Dispatch {
         }
         stream.countServer(Counter.RETRIES);
         stream.countBackend(Counter.RETRIES);
-        if (refused) {
+        if (refused && !(failed.endpoint() instanceof EndpointSpec.Inet)) {
+            // HAProxy makes no pause for a unix socket. It refuses at once: the timer unwinds the
+            // stack.
+            state = State.TURNAROUND;
+            loop.armIn(deadline, 1);
+        } else if (refused) {
             turnAround();
         } else {
             dial();

@@ -99,6 +99,22 @@ class QueueTest {
     }
 
     @Test
+    void fullQueueOfAServer_turnsAwayThoseBoundToIt_andSendsOthersOn() {
+        try (var proxy =
+                proxy(
+                        "server a 127.0.0.1:9 maxconn 0 minconn 1 maxqueue 1",
+                        "server b 127.0.0.1:9")) {
+            BackendRuntime backend = proxy.backend("l");
+            ServerRuntime a = backend.servers().getFirst();
+            List.of("1", "2", "3")
+                    .forEach(who -> ask(backend, who, wish().prefer(a, false).bound(true)));
+            ask(backend, "4", wish().prefer(a, false));
+            assertThat(events).containsExactly("1a", "4b");
+            assertThat(backend.totalQueued()).isEqualTo(1);
+        }
+    }
+
+    @Test
     void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
         try (var proxy = proxy("balance leastconn", "server a 127.0.0.1:9 maxqueue 2")) {
             BackendRuntime backend = proxy.backend("l");

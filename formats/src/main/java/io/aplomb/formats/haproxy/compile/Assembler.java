@@ -123,7 +123,10 @@ final class Assembler {
         return all;
     }
 
-    /** The first number from there on which nobody has yet. */
+    /**
+     * The first number from there on which nobody has yet. As in HAProxy, a line with its own
+     * {@code id} uses one up too.
+     */
     private static int free(Set<Integer> taken, int from) {
         int number = from;
         while (!taken.add(number)) {
@@ -280,6 +283,7 @@ final class Assembler {
                     next = free(taken, next);
                 }
                 binds.add(draft.build(endpoint, given ? draft.id : next, load.global(), frontend));
+                next++;
             }
         }
         return binds;
@@ -367,7 +371,7 @@ final class Assembler {
                 next = free(taken, next);
                 draft.id = next;
             }
-            next++; // as in HAProxy, also past one that chose its own id
+            next++;
             servers.add(draft.build(context));
         }
         return servers;

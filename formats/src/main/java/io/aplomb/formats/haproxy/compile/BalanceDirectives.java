@@ -65,6 +65,9 @@ final class BalanceDirectives {
     }
 
     private Balance balance(Line line) throws Refusal {
+        if (!line.hasNext()) {
+            return new Balance.RoundRobin();
+        }
         Word word = line.take("an algorithm such as roundrobin");
         String text = word.text();
         int open = text.indexOf('(');

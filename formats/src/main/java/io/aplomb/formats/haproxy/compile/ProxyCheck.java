@@ -149,11 +149,12 @@ final class ProxyCheck {
                     default -> false;
                 };
         if (needsHttp && proxy.hasBackend()) {
-            findings.error(
+            findings.warning(
                     name,
-                    "the balance algorithm of '%s' needs mode http"
+                    "the balance algorithm of '%s' needs mode http: roundrobin is used"
                             .formatted(proxy.section.label()),
                     "add: mode http");
+            proxy.backend.balance = new Balance.RoundRobin();
         }
         if (proxy.stats.enabledAt != null && proxy.hasFrontend()) {
             ignored(proxy.stats.enabledAt, "the statistics page");

@@ -127,7 +127,8 @@ final class ServerDraft {
                 weight,
                 backup,
                 disabled,
-                maxConn,
+                // Manual 5.2 "minconn": alone, or above maxconn, it is the limit.
+                Math.max(maxConn, minConn),
                 minConn,
                 maxQueue,
                 maxReuse,

@@ -250,6 +250,9 @@ public final class KeywordCheck {
 
     private boolean action(Scope scope, Keyword keyword, Statement statement) {
         List<Word> words = statement.from(keyword.wordCount());
+        if (words.isEmpty() && scope == Scope.BALANCE) {
+            return true; // as in HAProxy: the default algorithm
+        }
         if (words.isEmpty()) {
             Word last = statement.words().getLast();
             diagnostics.error(
