@@ -533,6 +533,11 @@ final class ServerServices
         }
 
         @Override
+        public @Nullable TrackingTable table(String name) {
+            return tables.named(name);
+        }
+
+        @Override
         public void look(ServerRuntime server) {
             serverNews.look(server);
             if (server.inMaintenance()) {

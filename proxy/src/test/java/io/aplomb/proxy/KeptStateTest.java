@@ -97,6 +97,14 @@ class KeptStateTest {
     }
 
     @Test
+    void stateText_anAgentAtAnIpv6Address_hasAllOfIt() throws Exception {
+        try (var proxy =
+                new SteeredServer("server s 127.0.0.1:1 agent-check agent-addr ::1 agent-port 1")) {
+            assertThat(proxy.command("show servers state")).endsWith(" - ::1 1");
+        }
+    }
+
+    @Test
     void stateFile_portsAndPlacesOfChecks_areRestoredUntilAReloadEditsThem() throws Exception {
         String global = "server-state-base " + folder;
         String lines =

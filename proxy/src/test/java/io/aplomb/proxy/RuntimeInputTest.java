@@ -26,7 +26,7 @@ class RuntimeInputTest {
     void commands_moreThanABufferHolds_areAllAnswered() throws Exception {
         String command = "show version <<\n" + "é".repeat(500) + "\n\n";
         assertThat(ask("", "prompt\n" + command.repeat(60) + "quit").lines())
-                .filteredOn("> test"::equals)
+                .filteredOn("> + + test"::equals)
                 .hasSize(60);
     }
 

@@ -288,4 +288,17 @@ class ServiceChecksTest {
         @Override
         public void shutdownSessions(ServerRuntime server) {}
     }
+
+    @Test
+    void firstCheck_aShortIntervalAndASilentServer_waitsASecond() throws Exception {
+        try (ScriptedServer silent = ScriptedServer.listening();
+                SteeredServer proxy =
+                        new SteeredServer(
+                                "option httpchk\n server s %s check inter 20ms downinter 1h"
+                                        .formatted(SteeredServer.address(silent)))) {
+            proxy.awaitStat("s", "status", "DOWN");
+
+            assertThat(Integer.parseInt(proxy.stat("s", "check_duration"))).isGreaterThan(900);
+        }
+    }
 }

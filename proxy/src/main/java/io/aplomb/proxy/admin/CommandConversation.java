@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One connection to a {@code stats socket}: a line in, its answer out, one after the other. Without
- * a prompt it ends after the first line, as HAProxy's does.
+ * a prompt it ends after the lines that came with the first, as HAProxy's does.
  *
  * <p>On its event loop; the commands, which may wait for loops, run on a thread of their own, and
  * nothing is read meanwhile.
@@ -58,6 +58,9 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
     private final ByteBuf input = Unpooled.buffer(256, MAX_INPUT_BYTES);
     private boolean busy;
     private boolean inputEnded;
+
+    /** Lines of the command being read that were answered with the prompt for more. */
+    private long promptedLines;
 
     /** Whether anything came since a command began to tell what happens. */
     private volatile boolean told;
@@ -164,6 +167,7 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
         }
         String line = takeLine();
         int maxBytes = commands.maxLineBytes();
+        promptForPayload(ctx, line, maxBytes);
         if (line != null && line.length() < maxBytes) {
             run(ctx, line);
         } else if (inputEnded) {
@@ -172,6 +176,29 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
             LOG.debug("a command line is longer than {} bytes", maxBytes);
             ChannelFuture _ = ctx.close();
         }
+    }
+
+    /** Who has asked for prompts gets a plus sign for each line of a command that goes on. */
+    private void promptForPayload(ChannelHandlerContext ctx, @Nullable String whole, int maxBytes) {
+        if (!session.prompting()) {
+            return;
+        }
+        String text =
+                whole == null
+                        ? input.toString(
+                                input.readerIndex(),
+                                Math.min(maxBytes, input.readableBytes()),
+                                UTF_8)
+                        : whole;
+        long ends = text.chars().filter(c -> c == '\n').count();
+        long lines = whole != null && ends > 0 ? ends + 1 : ends;
+        if (lines > promptedLines) {
+            ChannelFuture _ =
+                    ctx.writeAndFlush(
+                            Unpooled.copiedBuffer(
+                                    "+ ".repeat((int) (lines - promptedLines)), UTF_8));
+        }
+        promptedLines = whole == null ? lines : 0;
     }
 
     /** The next line; at the end of the input also one without a line end. */
@@ -276,10 +303,16 @@ final class CommandConversation extends ChannelInboundHandlerAdapter {
             follow(ctx, answer.substring(0, answer.length() - 1), following);
             return;
         }
-        boolean more = (session.prompting() || respondent.staysOpen()) && !session.ended();
+        boolean more =
+                (session.prompting() || respondent.staysOpen() || hasFurtherCommand())
+                        && !session.ended();
         String prompt = more && session.prompting() ? respondent.prompt(session) : "";
         ByteBuf bytes = Unpooled.copiedBuffer(answer + prompt, UTF_8);
         write(ctx, bytes, more);
+    }
+
+    private boolean hasFurtherCommand() {
+        return input.forEachByte(octet -> Character.isWhitespace(octet)) >= 0;
     }
 
     /** Tells what comes into a ring until the caller says anything or goes. */

@@ -217,7 +217,7 @@ public final class RuntimeCommands {
             case SET_SEVERITY_OUTPUT, SHOW_TRACE, SHOW_CLI_SOCKETS, SHOW_POOLS -> Level.USER;
             case CLEAR_TABLE, SET_TABLE, TRACE -> Level.OPERATOR;
             case OPERATOR, GET_VAR, SET_VAR, SHOW_STARTUP_LOGS -> Level.OPERATOR;
-            case SHOW_ACTIVITY, SHOW_FD, SHOW_LIBS, SHOW_THREADS -> Level.OPERATOR;
+            case SHOW_ACTIVITY, SHOW_FD, SHOW_LIBS, SHOW_TASKS, SHOW_THREADS -> Level.OPERATOR;
             default -> Level.ADMIN;
         };
     }

@@ -71,8 +71,7 @@ final class AlertPost {
     }
 
     private void send(AlertMail mail, MailAlerts.Mailer mailer, ServerRuntime server) {
-        CheckContext context =
-                new CheckContext(server, checks.process(), checks.proxies(), checks.variables());
+        CheckContext context = new CheckContext(server, checks);
         CheckResult result = new CheckRun(mail.to(mailer), context, checks.dialer(), null).run();
         if (result.status().isFailure()) {
             LOG.warn("mailer {} has not taken an alert{}", mailer.name(), result.logText());

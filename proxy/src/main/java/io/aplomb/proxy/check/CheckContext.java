@@ -4,7 +4,6 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.CheckStep;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
-import io.aplomb.proxy.stream.ProcessVariables;
 import io.aplomb.proxy.stream.StreamVariables;
 import io.aplomb.sample.SampleContext;
 import io.aplomb.sample.SampleExpression;
@@ -34,23 +33,19 @@ final class CheckContext implements SampleContext {
     private static final long US_PER_MS = 1_000;
 
     private final ServerRuntime server;
-    private final ProcessFacts process;
-    private final RunningProxies proxies;
+    private final HealthChecks checks;
     private final StreamVariables variables;
     private @Nullable ConnectionFacts connection;
     private @Nullable HttpHead head;
     private @Nullable Payload payload;
 
-    CheckContext(
-            ServerRuntime server,
-            ProcessFacts process,
-            RunningProxies proxies,
-            ProcessVariables shared) {
+    CheckContext(ServerRuntime server, HealthChecks checks) {
         this.server = server;
-        this.process = process;
-        this.proxies = proxies;
+        this.checks = checks;
         this.variables =
-                StreamVariables.ofCheck(shared, proxies.config().global().tuning().variables());
+                StreamVariables.ofCheck(
+                        checks.variables(),
+                        checks.proxies().config().global().tuning().variables());
     }
 
     void connected(ConnectionFacts facts) {
@@ -106,7 +101,7 @@ final class CheckContext implements SampleContext {
 
     @Override
     public ProcessFacts process() {
-        return process;
+        return checks.process();
     }
 
     @Override
@@ -176,7 +171,7 @@ final class CheckContext implements SampleContext {
 
     @Override
     public RunningProxies proxies() {
-        return proxies;
+        return checks.proxies();
     }
 
     @Override
@@ -189,7 +184,7 @@ final class CheckContext implements SampleContext {
         return new StickTables() {
             @Override
             public @Nullable TableView table(String name) {
-                return null;
+                return checks.table(name);
             }
 
             @Override

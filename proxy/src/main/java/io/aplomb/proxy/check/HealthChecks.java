@@ -15,6 +15,7 @@ import io.aplomb.proxy.stream.ProcessVariables;
 import io.aplomb.proxy.tls.CheckTls;
 import io.aplomb.proxy.trace.Trace;
 import io.aplomb.sample.facts.ProcessFacts;
+import io.aplomb.sample.facts.TableView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -174,6 +175,10 @@ public final class HealthChecks implements AutoCloseable {
 
     @Nullable Trace trace() {
         return events.trace();
+    }
+
+    @Nullable TableView table(String name) {
+        return events.table(name);
     }
 
     BlockingDialer dialer() {

@@ -3,9 +3,13 @@ package io.aplomb.proxy.check;
 import io.aplomb.proxy.runtime.HealthOutcome;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.trace.Trace;
+import io.aplomb.sample.facts.TableView;
 import org.jspecify.annotations.Nullable;
 
-/** What the health of servers makes others do. Called on any thread but event loops. */
+/**
+ * What the health of servers makes others do, and what checks ask of them. Called on any thread but
+ * event loops.
+ */
 public interface HealthEvents {
 
     /** A server was checked, or something else happened to it that may have changed it. */
@@ -16,6 +20,11 @@ public interface HealthEvents {
 
     /** Where checks report what they do, null while nobody traces them. */
     default @Nullable Trace trace() {
+        return null;
+    }
+
+    /** The stick table of that name for a check's expressions, null for none. */
+    default @Nullable TableView table(String name) {
         return null;
     }
 

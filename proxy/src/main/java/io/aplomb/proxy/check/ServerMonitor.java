@@ -98,9 +98,7 @@ final class ServerMonitor implements TrafficObserver, AutoCloseable {
             CheckPlan.Setting setting =
                     new CheckPlan.Setting(tlsContext, bufferBytes, checks.process().nodeName());
             CheckPlan plan = CheckPlan.of(server, setting);
-            CheckContext context =
-                    new CheckContext(
-                            server, checks.process(), checks.proxies(), checks.variables());
+            CheckContext context = new CheckContext(server, checks);
             return new CheckRun(plan, context, checks.dialer(), checks.trace()).run();
         } catch (RuntimeException bug) {
             // A check that breaks must not leave its server unchecked for ever.

@@ -166,13 +166,15 @@ public final class PatternSet {
     }
 
     /**
-     * Gives all entries of the pattern another value.
+     * Gives all entries of the pattern another value, in prepared versions too.
      *
      * @return whether there is any
      * @throws BadPatternException when the value is of the wrong type; then nothing has changed
      */
     public synchronized boolean set(String pattern, String value) throws BadPatternException {
-        return set(List.copyOf(shown().of(pattern)), value);
+        return set(
+                versions.values().stream().flatMap(each -> each.of(pattern).stream()).toList(),
+                value);
     }
 
     /** As {@link #set(String, String)}, for the one entry of {@link PatternEntry#number}. */
@@ -191,10 +193,14 @@ public final class PatternSet {
         return !entries.isEmpty();
     }
 
-    /** Takes all entries of the pattern out; false when there is none. */
+    /** Takes all entries of the pattern out, of prepared versions too; false when there is none. */
     public synchronized boolean remove(String pattern) {
+        boolean prepared = false;
+        for (PatternEntries entries : versions.tailMap(current, false).values()) {
+            prepared |= entries.removeAll(pattern);
+        }
         if (!shown().removeAll(pattern)) {
-            return false;
+            return prepared;
         }
         edited = true;
         for (PatternView view : views) {

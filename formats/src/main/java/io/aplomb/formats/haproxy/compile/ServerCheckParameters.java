@@ -1,6 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.base.Check;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.formats.haproxy.value.TimeValue;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
@@ -52,7 +53,7 @@ final class ServerCheckParameters {
         registry.on(
                 "port",
                 (line, server) -> {
-                    server.check.port = line.integer("a port", 1, MAX_PORT);
+                    server.check.port = line.integer("a port", 0, MAX_PORT);
                     server.check.portAt = line.last();
                 });
         registry.on("check-ssl", (line, server) -> server.check.overTls = true);
@@ -120,13 +121,17 @@ final class ServerCheckParameters {
         registry.on("agent-inter", (line, server) -> server.check.agentInterMs = interval(line));
         registry.on(
                 "agent-port",
-                (line, server) -> server.check.agentPort = line.integer("a port", 1, MAX_PORT));
+                (line, server) -> server.check.agentPort = line.integer("a port", 0, MAX_PORT));
         registry.on(
                 "agent-addr",
                 (line, server) -> {
                     Word word = line.take("an address");
+                    // It has no port, so the last colon of an IPv6 address is the address's.
+                    IpAddress ip = IpAddress.parse(word.text());
                     server.check.agentAddress =
-                            Addresses.resolved(load, Addresses.plain(line, word));
+                            ip == null
+                                    ? Addresses.resolved(load, Addresses.plain(line, word))
+                                    : new EndpointSpec.Inet(ip, 0);
                 });
         registry.on("agent-send", (line, server) -> server.check.agentSend = line.text("a text"));
     }
