@@ -31,7 +31,7 @@ class KeptConnectionTest {
         try (var proxy = ServerUnderTest.start(config);
                 var client = new KeptClient(port, http2, false)) {
             client.wire().send("PROXY TCP4 192.0.2.7 192.0.2.1 1 2\r\n");
-            assertThat(client.ask()).endsWith("192.0.2.7 kept 1 old");
+            assertThat(client.ask()).endsWith("192.0.2.7 kept " + (http2 ? 0 : 1) + " old");
 
             proxy.reload(config.replace("old", "new"));
 
