@@ -15,7 +15,7 @@ public final class Assignment {
         /** {@link #ticket()} waits in a queue. */
         QUEUED,
         /**
-         * {@link #server()} is the only one that will do, and has {@code maxqueue} waiting: 503.
+         * {@link #server()} has {@code maxqueue} requests waiting.
          */
         QUEUE_FULL,
         /** No server is usable: 503. */

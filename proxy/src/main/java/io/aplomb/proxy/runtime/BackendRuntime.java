@@ -366,9 +366,6 @@ public final class BackendRuntime implements ProxyFacts {
         int maxQueue = server.config().maxQueue();
         if (maxQueue == 0 || server.queue().size() < maxQueue) {
             result.queued(enqueue(server.queue(), server, wish, waiter));
-        } else if (wish.preferred() == server && !wish.isBound()) {
-            wish.prefer(null, false).selection().avoid(server);
-            choose(wish, waiter, result);
         } else {
             result.queueFull(server);
         }

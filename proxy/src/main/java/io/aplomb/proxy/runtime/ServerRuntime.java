@@ -354,7 +354,7 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         }
         int minConn = config.minConn();
         int fullConn = backend.fullConn();
-        if (minConn > 0 && minConn < limit && fullConn > 0) {
+        if (minConn > 0 && minConn < Math.min(limit, config.maxConn()) && fullConn > 0) {
             int load = backend.sessions().current();
             if (load < fullConn) {
                 limit = Math.max(minConn, (int) ((long) load * limit / fullConn));

@@ -54,7 +54,7 @@ public final class Wish {
         return this;
     }
 
-    /** Takes no other server when its own goes down while it waits, or has a full queue. */
+    /** Stays in the queue of a server that goes down. */
     public Wish bound(boolean stays) {
         bound = stays;
         return this;

@@ -219,10 +219,7 @@ public final class Dispatch {
         BackendRuntime target = newestBackend();
         wish.reset(loop.nowMs());
         wish.priority(stream.priorityClass(), stream.priorityOffsetMs());
-        wish.bound(
-                stream.persistence().isForced()
-                        || (target.part().redispatchInterval() == 0
-                                && target.part().hold() == null));
+        wish.bound(isBound());
         if (persistent) {
             PersistenceState persistence = stream.persistence();
             wish.prefer(namesake(persistence.preferred()), persistence.evenIfDown());
@@ -246,15 +243,23 @@ public final class Dispatch {
                 assigned(chosen);
             }
             case QUEUED -> queued(Check.present(assignment.ticket(), "ticket"));
-            case QUEUE_FULL -> {
-                stream.server(assignment.server());
-                fail(ErrorKind.QUEUE_FULL);
-            }
+            case QUEUE_FULL -> queueFull(Check.present(assignment.server(), "full server"));
             case NO_SERVER -> fail(ErrorKind.NO_SERVER);
         }
     }
 
-    /** A slot that a queue hands out was not chosen by the algorithm. */
+    /** Whether it takes no other server than the one whose queue it has come to. */
+private boolean isBound() {
+BackendPart part = backend().part();
+return stream.persistence().isForced() || (part.redispatchInterval() == 0 && part.hold() == null);
+}
+
+private void queueFull(ServerRuntime full) {
+stream.server(full);
+if (persistent && !isBound()) { leaveServer(full); choose(); } else { fail(ErrorKind.QUEUE_FULL); }
+}
+
+/** A slot that a queue hands out was not chosen by the algorithm. */
     private void countChoice(ServerRuntime chosen) {
         if (!persistent) {
             chosen.counters().increment(loop.index(), Counter.LOAD_BALANCED);
