@@ -14,9 +14,7 @@ public final class Assignment {
         ASSIGNED,
         /** {@link #ticket()} waits in a queue. */
         QUEUED,
-        /**
-         * {@link #server()} has {@code maxqueue} requests waiting.
-         */
+        /** {@link #server()} has {@code maxqueue} requests waiting. */
         QUEUE_FULL,
         /** No server is usable: 503. */
         NO_SERVER

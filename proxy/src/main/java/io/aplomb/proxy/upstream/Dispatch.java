@@ -249,17 +249,23 @@ public final class Dispatch {
     }
 
     /** Whether it takes no other server than the one whose queue it has come to. */
-private boolean isBound() {
-BackendPart part = backend().part();
-return stream.persistence().isForced() || (part.redispatchInterval() == 0 && part.hold() == null);
-}
+    private boolean isBound() {
+        BackendPart part = backend().part();
+        return stream.persistence().isForced()
+                || (part.redispatchInterval() == 0 && part.hold() == null);
+    }
 
-private void queueFull(ServerRuntime full) {
-stream.server(full);
-if (persistent && !isBound()) { leaveServer(full); choose(); } else { fail(ErrorKind.QUEUE_FULL); }
-}
+    private void queueFull(ServerRuntime full) {
+        stream.server(full);
+        if (persistent && !isBound()) {
+            leaveServer(full);
+            choose();
+        } else {
+            fail(ErrorKind.QUEUE_FULL);
+        }
+    }
 
-/** A slot that a queue hands out was not chosen by the algorithm. */
+    /** A slot that a queue hands out was not chosen by the algorithm. */
     private void countChoice(ServerRuntime chosen) {
         if (!persistent) {
             chosen.counters().increment(loop.index(), Counter.LOAD_BALANCED);

@@ -6,7 +6,7 @@ import io.aplomb.base.Check;
 import io.aplomb.proxy.RunningProxy;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,13 +56,16 @@ class RestartTest {
         assertThat(client.readMessage()).endsWith("ok");
     }
 
-    /** The loop learns of all that happens meanwhile in one round. */
+    /**
+     * The loop learns of all that happens meanwhile in one round, and in that order if it has
+     * polled once before. The outcome must be the same in any order.
+     */
     private static void whileTheLoopIsBusy(RunningProxy proxy, Runnable events) {
         var pool =
                 (ServerPool)
                         Check.present(
                                 proxy.backend("l").servers().getFirst().pools().of(0), "pool");
-        CompletableFuture.runAsync(events, pool.loop()::execute).join();
+        pool.loop().executor().schedule(events, 20, TimeUnit.MILLISECONDS).syncUninterruptibly();
     }
 
     @Test

@@ -2,17 +2,17 @@ package io.aplomb.proxy.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.base.Check;
 import io.aplomb.proxy.RunningProxy;
 import io.aplomb.proxy.balance.Selection;
 import io.aplomb.proxy.health.AdminMode;
+import io.aplomb.testkit.ScriptedServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who waits where, and who gets a slot. */
 class QueueTest {
@@ -102,27 +102,33 @@ class QueueTest {
     }
 
     @ParameterizedTest
-@CsvSource({"no option redispatch, 503 SQ", "option redispatch, 204 --"})
-void fullQueueOfItsServer_isLeftOnlyWithRedispatch(String option, String logged) {
-try (var origin = ScriptedServer.answering("HTTP/1.1 204 X\r\n\r\n");
-var proxy = proxy(option, "use-server a if TRUE", "server a 127.0.0.1:9 maxqueue 1", "server b 127.0.0.1:" + origin.port());
-var client = proxy.connect("l")) {
-BackendRuntime backend = proxy.backend("l");
-List.of("1", "2").forEach(who -> ask(backend, who, wish().prefer(backend.server("a"), false)));
-client.send("GET / HTTP/1.1\r\n\r\n");
-assertThat(proxy.nextLog()).startsWith(logged);
-}
-}
+    @CsvSource({"no option redispatch, 503 SQ", "option redispatch, 204 --"})
+    void fullQueueOfItsServer_isLeftOnlyWithRedispatch(String option, String logged) {
+        try (var origin = ScriptedServer.answering("HTTP/1.1 204 X\r\n\r\n");
+                var proxy =
+                        proxy(
+                                option,
+                                "use-server a if TRUE",
+                                "server a 127.0.0.1:9 maxqueue 1",
+                                "server b 127.0.0.1:" + origin.port());
+                var client = proxy.connect("l")) {
+            BackendRuntime backend = proxy.backend("l");
+            List.of("1", "2")
+                    .forEach(who -> ask(backend, who, wish().prefer(backend.server("a"), false)));
+            client.send("GET / HTTP/1.1\r\n\r\n");
+            assertThat(proxy.nextLog()).startsWith(logged);
+        }
+    }
 
-@Test
-void minconn_alone_isAFixedLimit() {
-try (var proxy = proxy("server a 127.0.0.1:9 maxconn 0 minconn 1")) {
-ServerRuntime a = proxy.backend("l").servers().getFirst();
-assertThat(a.dynamicMaxConn()).isEqualTo(1);
-a.maxConn(2);
-assertThat(a.dynamicMaxConn()).isEqualTo(2);
-}
-}
+    @Test
+    void minconn_alone_isAFixedLimit() {
+        try (var proxy = proxy("server a 127.0.0.1:9 maxconn 0 minconn 1")) {
+            ServerRuntime a = proxy.backend("l").servers().getFirst();
+            assertThat(a.dynamicMaxConn()).isEqualTo(1);
+            a.maxConn(2);
+            assertThat(a.dynamicMaxConn()).isEqualTo(2);
+        }
+    }
 
     @Test
     void leastconn_withMaxqueue_fillsTheServersQueueFirst() {
