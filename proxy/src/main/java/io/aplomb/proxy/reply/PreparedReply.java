@@ -24,8 +24,6 @@ public record PreparedReply(byte[] bytes, int status, boolean close) {
         return bytes.length;
     }
 
-    /** The same with another status for the log. */
-    PreparedReply withStatus(int logged) {
-        return new PreparedReply(bytes, logged, close);
-    }
+    /** The same with the status of its cause for the log, unless a rule has changed its own. */
+PreparedReply loggedAs(int ownStatus, int logged) { return status == ownStatus ? new PreparedReply(bytes, logged, close) : this; }
 }

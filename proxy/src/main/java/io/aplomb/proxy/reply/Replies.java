@@ -71,13 +71,13 @@ public final class Replies {
             case ErrorReply.Raw(Bytes message) ->
                     message.length() == 0
                             ? new PreparedReply(NO_BODY, status, true)
-                            : raw(message, stream, mayKeep).withStatus(status);
+                            : raw(message, status, stream, mayKeep);
             case ErrorReply.Location(int code, String url) -> {
                 HttpHead head = begin(stream, code, code == 303 ? "See Other" : "Found");
                 add(head, "cache-control", "no-cache");
                 add(head, "content-length", "0");
                 add(head, "location", url);
-                yield Wire.finish(stream, NO_BODY, mayKeep).withStatus(status);
+                yield Wire.finish(stream, NO_BODY, mayKeep).loggedAs(code, status);
             }
             case ErrorReply.Computed(var reply) -> reply(reply, stream, mayKeep);
         };
@@ -122,7 +122,7 @@ public final class Replies {
             case Reply.Body.RawMessage(Bytes message) -> {
                 return message.length() == 0
                         ? new PreparedReply(NO_BODY, reply.status(), true)
-                        : raw(message, stream, mayKeep).withStatus(reply.status());
+                        : raw(message, reply.status(), stream, mayKeep);
             }
             case Reply.Body.Empty _ -> body = NO_BODY;
             case Reply.Body.Fixed(Bytes bytes) -> body = bytes.toArray();
@@ -212,14 +212,14 @@ public final class Replies {
         return error == null ? NO_BODY : error.body();
     }
 
-    private static PreparedReply raw(Bytes message, Stream stream, boolean mayKeep) {
+    private static PreparedReply raw(Bytes message, int status, Stream stream, boolean mayKeep) {
         RawMessage raw = RawMessage.ofChecked(message);
         HttpHead head = stream.beginOwnResponse();
         head.startResponse(raw.minorVersion(), raw.status(), raw.reason());
         stream.figures().status(raw.status());
         raw.fields().forEach(field -> add(head, field.name(), field.value()));
         return Wire.finish(
-                stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close());
+                stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close()).loggedAs(raw.status(), status);
     }
 
     private static HttpHead begin(Stream stream, int status, String reason) {

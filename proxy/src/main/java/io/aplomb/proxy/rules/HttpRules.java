@@ -1,5 +1,6 @@
 package io.aplomb.proxy.rules;
 
+import io.aplomb.proxy.stream.Termination;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
 import io.aplomb.model.proxy.HttpAction;
@@ -85,7 +86,8 @@ public final class HttpRules {
                 return verdict;
             }
             if (!verdict.equals(Verdict.Plain.CONTINUE)) {
-                state.endedBy(rule);
+                // An allow on the proxy's own answer does not hide the rule that made it.
+if (stream.termination().cause() == Termination.Cause.NORMAL) { state.endedBy(rule); }
                 return verdict;
             }
         }

@@ -123,10 +123,7 @@ final class VariableConverters {
             conditions.add(when);
         }
         VariableTarget target = new VariableTarget(name, conditions);
-        return (context, value) -> {
-            target.assign(context.variables(), value);
-            return value;
-        };
+        return (context, value) -> target.assign(context.variables(), value) ? value : null;
     }
 
     private static CompiledConverter concatenation(Arguments arguments) {

@@ -12,14 +12,14 @@ public record VariableTarget(VariableName name, List<When> conditions) {
         conditions = List.copyOf(conditions);
     }
 
-    /** Sets the variable if the conditions hold. */
-    public void assign(Variables variables, Value value) {
+    /** Sets the variable if the conditions hold, and says whether they do. */
+public boolean assign(Variables variables, Value value) {
         for (When when : conditions) {
             if (!when.holds(name, variables.get(name), value)) {
-                return;
+                return false;
             }
         }
-        variables.set(name, value);
+        variables.set(name, value); return true;
     }
 
     /** A condition on the present value and the new one. */
