@@ -162,7 +162,7 @@ final class FetchTest {
     void variable_setConditionally_keepsTypeAndConditions() {
         FakeContext context = new FakeContext();
         assertThat(text("int(5),set-var(txn.a),add(1)", context)).isEqualTo("6");
-        assertThat(text("int(9),set-var(txn.a,ifnotset)", context)).isEqualTo("9");
+        assertThat(text("int(9),set-var(txn.a,ifnotset)", context)).isEqualTo("!none!");
         assertThat(text("var(txn.a)", context)).isEqualTo("5");
         assertThat(text("int(9),set-var(txn.a,iflt)", context)).isEqualTo("9");
         assertThat(text("var(txn.a)", context)).isEqualTo("9");

@@ -25,5 +25,7 @@ public record PreparedReply(byte[] bytes, int status, boolean close) {
     }
 
     /** The same with the status of its cause for the log, unless a rule has changed its own. */
-PreparedReply loggedAs(int ownStatus, int logged) { return status == ownStatus ? new PreparedReply(bytes, logged, close) : this; }
+    PreparedReply loggedAs(int ownStatus, int logged) {
+        return status == ownStatus ? new PreparedReply(bytes, logged, close) : this;
+    }
 }

@@ -218,8 +218,8 @@ public final class Replies {
         head.startResponse(raw.minorVersion(), raw.status(), raw.reason());
         stream.figures().status(raw.status());
         raw.fields().forEach(field -> add(head, field.name(), field.value()));
-        return Wire.finish(
-                stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close()).loggedAs(raw.status(), status);
+        return Wire.finish(stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
+                .loggedAs(raw.status(), status);
     }
 
     private static HttpHead begin(Stream stream, int status, String reason) {

@@ -1,6 +1,5 @@
 package io.aplomb.proxy.rules;
 
-import io.aplomb.proxy.stream.Termination;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.StatusText;
 import io.aplomb.model.proxy.HttpAction;
@@ -9,6 +8,7 @@ import io.aplomb.model.proxy.Rule;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.stream.RuleState;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.stream.Termination;
 import io.aplomb.sample.acl.Condition;
 import io.aplomb.sample.facts.Payload;
 import java.util.List;
@@ -87,7 +87,9 @@ public final class HttpRules {
             }
             if (!verdict.equals(Verdict.Plain.CONTINUE)) {
                 // An allow on the proxy's own answer does not hide the rule that made it.
-if (stream.termination().cause() == Termination.Cause.NORMAL) { state.endedBy(rule); }
+                if (stream.termination().cause() == Termination.Cause.NORMAL) {
+                    state.endedBy(rule);
+                }
                 return verdict;
             }
         }

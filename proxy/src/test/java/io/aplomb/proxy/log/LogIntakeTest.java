@@ -53,7 +53,7 @@ final class LogIntakeTest {
         String text =
                 """
                 log-forward f
-                    dgram-bind 127.0.0.1:%d
+                    dgram-bind udp@127.0.0.1:%d
                     log 127.0.0.1:%d format %s daemon
                 """;
         return RunningProxy.load(text.formatted(from, to, format)).logs().forwards();

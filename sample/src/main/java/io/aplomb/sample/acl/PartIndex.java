@@ -66,9 +66,12 @@ final class PartIndex<T> implements PatternIndex<T> {
         return text.substring(start, end);
     }
 
-    private boolean contains(String text, String part) { if (part.isEmpty()) {
-// A pattern of delimiters alone, which indexOf would find for ever: the empty last word.
-return delimiters.isEmpty() || isBoundary(text, text.length() - 1); }
+    private boolean contains(String text, String part) {
+        if (part.isEmpty()) {
+            // A pattern of delimiters alone, which indexOf would find for ever: the empty last
+            // word.
+            return delimiters.isEmpty() || isBoundary(text, text.length() - 1);
+        }
         for (int at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) {
             if (delimiters.isEmpty()
                     || (isBoundary(text, at - 1) && isBoundary(text, at + part.length()))) {

@@ -13,13 +13,14 @@ public record VariableTarget(VariableName name, List<When> conditions) {
     }
 
     /** Sets the variable if the conditions hold, and says whether they do. */
-public boolean assign(Variables variables, Value value) {
+    public boolean assign(Variables variables, Value value) {
         for (When when : conditions) {
             if (!when.holds(name, variables.get(name), value)) {
                 return false;
             }
         }
-        variables.set(name, value); return true;
+        variables.set(name, value);
+        return true;
     }
 
     /** A condition on the present value and the new one. */
