@@ -166,9 +166,9 @@ final class FetchTest {
         assertThat(text("var(txn.a)", context)).isEqualTo("5");
         assertThat(text("int(9),set-var(txn.a,iflt)", context)).isEqualTo("9");
         assertThat(text("var(txn.a)", context)).isEqualTo("9");
-        assertThat(text("int(1),set-var(txn.a,iflt)", context)).isEqualTo("1");
+        assertThat(text("int(1),set-var(txn.a,iflt)", context)).isEqualTo("!none!");
         assertThat(text("var(txn.a)", context)).isEqualTo("9");
-        assertThat(text("str(),set-var(txn.a,ifnotempty)", context)).isEqualTo("");
+        assertThat(text("str(),set-var(txn.a,ifnotempty)", context)).isEqualTo("!none!");
         assertThat(text("var(txn.a)", context)).isEqualTo("9");
         assertThat(text("always_true,unset-var(txn.a)", context)).isEqualTo("1");
         assertThat(text("var(txn.a)", context)).isEqualTo("!none!");
