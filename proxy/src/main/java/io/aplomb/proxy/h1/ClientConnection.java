@@ -629,8 +629,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Bytes handed over and not yet taken by the kernel. */
     long pendingBytes() {
-        var buffer = channel().unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
+        return Connections.unsentBytes(channel());
     }
 
     private void count(Counter counter, Object message) {

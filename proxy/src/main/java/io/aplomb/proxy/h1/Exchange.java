@@ -384,7 +384,7 @@ final class Exchange implements Dispatch.Owner {
             return;
         }
         upload.count(stream);
-        if (client.inputEnded() && upload.isCut(client)) {
+        if (upload.isCut(client)) {
             endGone(ErrorKind.CLIENT_ABORTED);
         } else if (!download.endsWithUpload()) {
             armTimers();
@@ -415,9 +415,9 @@ final class Exchange implements Dispatch.Owner {
             case FORWARDING -> {
                 if (upload.isTunnel()) {
                     endTunnelInput();
-                } else if (upload.isFinished()
-                        ? stream.backendConfig().http().abortOnClose()
-                        : !download.endsWithUpload()) {
+                } else if (upload.isCut(client)
+                        ? !download.endsWithUpload()
+                        : stream.backendConfig().http().abortOnClose()) {
                     endGone(ErrorKind.CLIENT_ABORTED);
                 }
             }

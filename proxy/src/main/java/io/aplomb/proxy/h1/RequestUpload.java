@@ -112,9 +112,10 @@ final class RequestUpload {
         return body.isFinished() && !refused;
     }
 
-    /** Whether the body is known to lack its end, given that the client sends no more. */
+    /** Whether the body is known to lack its end: the client sends no more. */
     boolean isCut(ClientConnection client) {
-        return !body.isFinished()
+        return client.inputEnded()
+                && !body.isFinished()
                 && !isTunnel()
                 && client.bufferedBytes() < Math.max(1, body.remainingBytes());
     }

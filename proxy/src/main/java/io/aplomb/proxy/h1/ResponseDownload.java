@@ -558,10 +558,10 @@ final class ResponseDownload {
         ServerConnection server = exchange.server();
         early =
                 clientKeeps
-                        && (!exchange.upload().isFinished() || server.awaitsWindow())
+                        && (!exchange.upload().isFinished() || server.hasUnsent())
                         && body.kind() != BodyKind.TUNNEL
                         && server.isQuiet()
-                        && !exchange.client().inputEnded();
+                        && !exchange.upload().isCut(exchange.client());
         if (early) {
             // The server may take the rest of the body for a request, and the next one for its end.
             server.makePrivate();

@@ -9,6 +9,7 @@ import io.aplomb.proxy.fcgi.FastCgiRequest;
 import io.aplomb.proxy.h2.StreamChannel;
 import io.aplomb.proxy.h2.StreamRequest;
 import io.aplomb.proxy.net.Addresses;
+import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.KernelFigures;
 import io.aplomb.proxy.net.Loop;
@@ -473,9 +474,9 @@ final class ServerConnection extends ServerHandler {
         }
     }
 
-    /** Whether it is a stream with output that a close would lose. */
-    boolean awaitsWindow() {
-        return channel() instanceof StreamChannel stream && stream.hasUnsent();
+    /** Whether it has output of HTTP that a close would lose. */
+    boolean hasUnsent() {
+        return interpreter == null && Connections.unsentBytes(channel()) > 0;
     }
 
     /** Runs a task after what was written has gone out, unless it is closed by then. */

@@ -217,7 +217,7 @@ final class ServerLease {
         }
         int maxReuse = used.server().config().maxReuse();
         boolean exhausted = maxReuse >= 0 && used.requests() > maxReuse;
-        if (!used.isUsable() || exhausted) {
+        if (!used.isUsable() || used.hasUnsent() || exhausted) {
             close();
             return;
         }

@@ -76,7 +76,15 @@ final class ClientStream extends FramedStream {
 
     @Override
     boolean mayDeliver() {
-        return !done && !unfit && !connection.isClosing();
+        return !done && !unfit && (!connection.isClosing() || isDraining());
+    }
+
+    /**
+     * Whether both messages are whole, and the handler still passes the request on to a server that
+     * has answered early. That needs no connection to the client.
+     */
+    boolean isDraining() {
+        return !done && isEndSent() && incoming().isEnded();
     }
 
     // ---- the response

@@ -85,6 +85,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     private boolean warned;
     private boolean leaving;
     private boolean clientLeaves;
+    private boolean disconnected;
 
     private ClientStreams(
             Entrance entrance,
@@ -256,7 +257,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
 
     /** The channel of a closed stream may serve another. */
     void keepChannelOf(ClientStream stream) {
-        if (stream.id() > lastOutdatedId) {
+        if (stream.id() > lastOutdatedId && !disconnected) {
             spare.push(stream.channel());
         } else {
             stream.channel().abort();
@@ -267,6 +268,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     void channelClosed(StreamChannel channel) {
         channels.remove(channel);
         spare.removeLastOccurrence(channel);
+        endIfDrained();
     }
 
     @Override
@@ -381,11 +383,23 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
         super.channelInactive(ctx);
-        List.copyOf(channels).forEach(StreamChannel::abort);
+        for (StreamChannel channel : List.copyOf(channels)) {
+            if (!channel.isDraining()) {
+                channel.abort();
+            }
+        }
         loop.forget(idle);
         LiveSessions.of(entrance.session()).remove(this);
-        session.close();
-        entrance.left();
+        disconnected = true;
+        endIfDrained();
+    }
+
+    /** It counts against {@code maxconn} as long as any of its requests goes on. */
+    private void endIfDrained() {
+        if (disconnected && channels.isEmpty()) {
+            session.close();
+            entrance.left();
+        }
     }
 
     // ---- LiveSession: requests are sessions of their own

@@ -66,10 +66,9 @@ public final class StreamChannel extends VirtualChannel {
                 && own.stream.isUnprocessed();
     }
 
-    /** Whether something that was written has not become frames yet. */
-    public boolean hasUnsent() {
-        ChannelOutboundBuffer written = unsafe().outboundBuffer();
-        return written != null && written.totalPendingWriteBytes() > 0;
+    /** See {@link ClientStream#isDraining}. */
+    boolean isDraining() {
+        return stream instanceof ClientStream client && client.isDraining();
     }
 
     void carry(FramedStream next) {
