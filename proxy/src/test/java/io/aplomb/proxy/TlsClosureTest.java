@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aplomb.proxy.h2.Frames;
+import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
@@ -20,9 +22,17 @@ class TlsClosureTest {
     private static final int MAX_MIB = 256;
 
     @ParameterizedTest
-    @CsvSource({"tcp, ''", "http, ''", "http, proto h2"})
+    @CsvSource({
+        "tcp, '', true",
+        "http, '', true",
+        "http, proto h2, true",
+        "tcp, '', false",
+        "http, '', false",
+        "http, proto h2, false"
+    })
     @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void download_whoseClientHasSentCloseNotify_ends(String mode, String proto) throws Exception {
+    void download_whoseClientHasClosed_ends(String mode, String proto, boolean notifies)
+            throws Exception {
         String request =
                 proto.isEmpty()
                         ? "GET / HTTP/1.1\r\nhost: h\r\n\r\n"
@@ -35,8 +45,8 @@ class TlsClosureTest {
                 listen f
                     mode %s
                     bind 127.0.0.1:%d ssl crt %s %s
-                    timeout client 1m
-                    timeout server 1m
+                    timeout client 1h
+                    timeout server 1h
                     server s 127.0.0.1:%d
                 """;
         SSLContext tls = SSLContext.getInstance("TLS");
@@ -51,11 +61,20 @@ class TlsClosureTest {
                                         ServerUnderTest.certificate("site-pkcs1.pem"),
                                         proto,
                                         origin.port()));
-                Socket client = tls.getSocketFactory().createSocket("127.0.0.1", port)) {
+                Wire plain = ScriptedClient.connect(port);
+                Socket client =
+                        tls.getSocketFactory()
+                                .createSocket(plain.socket(), "127.0.0.1", port, true)) {
             client.getOutputStream().write(request.getBytes(ISO_8859_1));
             Wire server = origin.accept();
             server.readHead();
-            client.shutdownOutput();
+            if (notifies) {
+                client.shutdownOutput();
+            } else {
+                plain.finishSending();
+                Patience.pause(100); // the proxy reads no more: only a write meets the reset
+                plain.reset();
+            }
             assertThatThrownBy(() -> pour(server)).isInstanceOf(UncheckedIOException.class);
         }
     }

@@ -99,6 +99,8 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
                                     site.tuning().maxRecordBytes(),
                                     handler::setWrapDataSize));
         }
+        // Under TLS no exception tells of a failed write: the close has to.
+        ctx.channel().config().setAutoClose(true);
         facts.accepted(handler, hello, site);
         ctx.pipeline().replace(this, null, handler);
     }
