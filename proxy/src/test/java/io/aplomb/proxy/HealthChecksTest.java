@@ -15,6 +15,7 @@ import io.aplomb.proxy.runtime.HealthOutcome;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.ProcessVariables;
+import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.ScriptedServer;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
@@ -311,6 +312,37 @@ class HealthChecksTest {
                 assertThat(server.usable()).isFalse();
             }
         }
+    }
+
+    @Test
+    void followers_whileTwoThreadsTouchTheirLeader_changeAfterItAndInOrder() {
+        RunningProxies proxies =
+                running(
+                        "backend b\nserver s 127.0.0.1:9 check inter 1d disabled\nserver t 127.0.0.1:9 track s\nserver u 127.0.0.1:9 track s\n");
+        var leader = proxies.backends().iterator().next().servers().getFirst();
+        StringBuffer order = new StringBuffer();
+        try (HealthChecks checks =
+                start(
+                        proxies,
+                        new Told(
+                                line ->
+                                        order.append(
+                                                line.replaceFirst(
+                                                        "(?s).*?Server b/(.).*|.*", "$1"))))) {
+            checks.change(leader, health -> health.enableCheck(false));
+            Runnable flap =
+                    () -> {
+                        for (int i = 0; i < 500; i++) {
+                            checks.change(leader, health -> health.ready(0));
+                            checks.change(leader, health -> health.maintain(0));
+                        }
+                    };
+            Thread other = Thread.ofPlatform().start(flap);
+            flap.run();
+            Patience.join(other);
+        }
+        assertThat(order).isNotEmpty();
+        assertThat(order.toString().replace("sut", "")).isEmpty();
     }
 
     @Test

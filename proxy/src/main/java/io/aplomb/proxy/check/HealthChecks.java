@@ -18,6 +18,7 @@ import io.aplomb.sample.facts.ProcessFacts;
 import io.aplomb.sample.facts.TableView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,10 @@ public final class HealthChecks implements AutoCloseable {
     private final Map<ServerRuntime, AgentMonitor> agents = new HashMap<>();
     private final Set<ServerRuntime> warming = ConcurrentHashMap.newKeySet();
     private final Map<ServerRuntime, List<ServerRuntime>> followers = new ConcurrentHashMap<>();
+
+    /** Held while a server and its followers change, lest an older state overtake a newer one. */
+    private final Object changing = new Object();
+
     private boolean closed;
 
     private HealthChecks(
@@ -86,8 +92,7 @@ public final class HealthChecks implements AutoCloseable {
      * @return whether anything changed
      */
     public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
-        HealthOutcome outcome = applyAndLog(server, event);
-        propagate(server, outcome);
+        HealthOutcome outcome = changeWithFollowers(server, () -> applyAndLog(server, event));
         return outcome.changed() || !outcome.lines().isEmpty();
     }
 
@@ -99,7 +104,27 @@ public final class HealthChecks implements AutoCloseable {
         if (outcome.changed()) {
             Thread.ofVirtual()
                     .name("observe " + server.name())
-                    .start(() -> propagate(server, outcome));
+                    .start(() -> changeWithFollowers(server, () -> outcome));
+        }
+    }
+
+    private HealthOutcome changeWithFollowers(
+            ServerRuntime server, Supplier<HealthOutcome> change) {
+        Map<ServerRuntime, HealthOutcome> outcomes = new LinkedHashMap<>();
+        HealthOutcome own;
+        synchronized (changing) {
+            own = change.get();
+            outcomes.put(server, own);
+            moveFollowers(server, outcomes);
+        }
+        outcomes.forEach(this::propagate);
+        return own;
+    }
+
+    private void moveFollowers(ServerRuntime leader, Map<ServerRuntime, HealthOutcome> outcomes) {
+        for (ServerRuntime follower : followers.getOrDefault(leader, List.of())) {
+            outcomes.put(follower, follow(follower, leader));
+            moveFollowers(follower, outcomes);
         }
     }
 
@@ -126,9 +151,6 @@ public final class HealthChecks implements AutoCloseable {
         if (outcome.changed()) {
             warmUp(server);
         }
-        for (ServerRuntime follower : followers.getOrDefault(server, List.of())) {
-            follow(follower, server);
-        }
     }
 
     /** Begins to check a server that came at run time, or has it follow the one it tracks. */
@@ -139,7 +161,7 @@ public final class HealthChecks implements AutoCloseable {
         ServerRuntime leader = tracked(server);
         if (leader != null) {
             followers.computeIfAbsent(leader, _ -> new CopyOnWriteArrayList<>()).addFirst(server);
-            follow(server, leader);
+            changeWithFollowers(server, () -> follow(server, leader));
         }
         List<Planned> planned = new ArrayList<>();
         plan(server, tls, planned);
@@ -198,9 +220,9 @@ public final class HealthChecks implements AutoCloseable {
     }
 
     /** The locks of two backends, taken one after the other and never one inside the other. */
-    private void follow(ServerRuntime follower, ServerRuntime leader) {
+    private HealthOutcome follow(ServerRuntime follower, ServerRuntime leader) {
         Standing standing = leader.backendRuntime().read(leader, ServerHealth::standing);
-        change(follower, health -> health.follow(standing, nowMs()));
+        return applyAndLog(follower, health -> health.follow(standing, nowMs()));
     }
 
     /** Raises the weight step by step while {@code slowstart} lasts. */
