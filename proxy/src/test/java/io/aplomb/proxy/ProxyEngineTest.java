@@ -240,4 +240,15 @@ class ProxyEngineTest {
             assertThat(client.readMessage()).endsWith("1");
         }
     }
+
+    @Test
+    void repeatedGroup_overTheLongestPath_fitsTheStackOfALoop() {
+        String config =
+                "frontend f\n bind 127.0.0.1:1\n http-request deny if { path_reg ^/(a|b)*$ }\n";
+        try (var proxy = RunningProxy.start(config);
+                Wire client = proxy.connect("f")) {
+            client.send("GET /" + "ab".repeat(7000) + " HTTP/1.1\r\nHost: h\r\n\r\n");
+            assertThat(client.readMessage()).startsWith("HTTP/1.1 403");
+        }
+    }
 }

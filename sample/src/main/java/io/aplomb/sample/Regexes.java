@@ -17,6 +17,13 @@ public final class Regexes {
     private static final Pattern COMMENT = Pattern.compile("\\(\\?#[^)]*\\)");
     private static final Pattern GROUP_NAME = Pattern.compile("\\(\\?P?<(\\w+)>");
 
+    private static final Pattern LEADING_WILDCARD =
+            Pattern.compile("(\\.\\*|\\(\\.\\*\\))(?![?*+{])");
+    private static final Pattern BACK_REFERENCE = Pattern.compile("\\\\[1-9k]");
+
+    /** Where the search begins, or a line. */
+    private static final String ANCHOR = "(?:\\G|(?<=\\n))";
+
     private Regexes() {}
 
     /**
@@ -26,7 +33,31 @@ public final class Regexes {
      */
     public static Pattern compile(String regex, boolean ignoreCase) {
         int flags = Pattern.UNIX_LINES | (ignoreCase ? Pattern.CASE_INSENSITIVE : 0);
-        return Pattern.compile(translate(regex), flags);
+        String translated = translate(regex);
+        Pattern plain = Pattern.compile(translated, flags);
+        // As in PCRE: what ".*" does not find from the start of a line it finds from no later
+        // place.
+        boolean anchored =
+                LEADING_WILDCARD.matcher(translated).lookingAt()
+                        && !BACK_REFERENCE.matcher(translated).find();
+        return anchored ? Pattern.compile(ANCHOR + translated, flags) : plain;
+    }
+
+    /**
+     * The first match in a text that a client chose; null for none. As in HAProxy, a search that
+     * backtracks beyond a limit has found none.
+     */
+    public static @Nullable Matcher search(Pattern pattern, String text) {
+        return searchOn(pattern.matcher(new MeteredText(text)));
+    }
+
+    /** The match after that of {@link #search}, within the same limit; null for none. */
+    public static @Nullable Matcher searchOn(Matcher matcher) {
+        try {
+            return matcher.find() ? matcher : null;
+        } catch (MeteredText.ExhaustedException _) {
+            return null;
+        }
     }
 
     /** The same expression in the dialect of java.util.regex. */

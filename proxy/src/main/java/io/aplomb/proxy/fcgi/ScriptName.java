@@ -1,6 +1,7 @@
 package io.aplomb.proxy.fcgi;
 
 import io.aplomb.model.proxy.FastCgiApp;
+import io.aplomb.sample.Regexes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,8 @@ record ScriptName(String script, String pathInfo) {
         }
         String script = decoded;
         String rest = "";
-        Matcher found = pattern == null ? null : pattern.matcher(decoded);
-        if (found != null && found.find() && found.groupCount() > 0 && found.group(1) != null) {
+        Matcher found = pattern == null ? null : Regexes.search(pattern, decoded);
+        if (found != null && found.groupCount() > 0 && found.group(1) != null) {
             script = found.group(1);
             String second = found.groupCount() > 1 ? found.group(2) : null;
             rest = second == null ? "" : second;

@@ -8,6 +8,7 @@ import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoEventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,12 @@ import java.util.concurrent.TimeUnit;
 public final class Loops {
 
     private static final long STOP_PATIENCE_MS = 2_000;
+
+    /**
+     * java.util.regex recurses for each repetition of a group, so for each octet of a head in
+     * {@code (a|b)*}. Only what is used takes memory.
+     */
+    private static final long STACK_BYTES = 32L << 20;
 
     static {
         // Netty names channels after a network card, which takes long to find and warns where there
@@ -35,7 +42,13 @@ public final class Loops {
     private final CpuMap cpuMap = new CpuMap();
 
     private Loops(Transport transport, int count, int maxEvents) {
-        DefaultThreadFactory threads = new DefaultThreadFactory("loop", true);
+        DefaultThreadFactory threads =
+                new DefaultThreadFactory("loop", true) {
+                    @Override
+                    protected Thread newThread(Runnable work, String name) {
+                        return new FastThreadLocalThread(threadGroup, work, name, STACK_BYTES);
+                    }
+                };
         LoopRounds rounds = new LoopRounds(transport.ioHandlers(maxEvents), pipes, sockets);
         group = new MultiThreadIoEventLoopGroup(count, threads, rounds);
         allocator = new PooledByteBufAllocator(true);

@@ -8,6 +8,7 @@ import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.HttpAction.DeleteHeader;
 import io.aplomb.model.proxy.HttpAction.ReplaceHeader;
 import io.aplomb.proxy.names.ConfiguredNames;
+import io.aplomb.sample.Regexes;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
@@ -51,7 +52,7 @@ final class HeaderEdits {
             case BEG -> name.startsWith(wanted);
             case END -> name.endsWith(wanted);
             case SUB -> name.contains(wanted);
-            case REG -> pattern != null && pattern.matcher(name).find();
+            case REG -> pattern != null && Regexes.search(pattern, name) != null;
         };
     }
 
@@ -76,8 +77,8 @@ final class HeaderEdits {
 
     /** A value that matches anywhere becomes the replacement as a whole. */
     private static String replaceWhole(String value, ReplaceHeader action, Scratch scratch) {
-        Matcher matcher = action.pattern().matcher(value);
-        return matcher.find()
+        Matcher matcher = Regexes.search(action.pattern(), value);
+        return matcher != null
                 ? Replacement.expand(matcher, scratch.render(action.replacement()))
                 : value;
     }
@@ -87,9 +88,11 @@ final class HeaderEdits {
         StringJoiner out = new StringJoiner(",");
         for (String raw : ListValue.elements(value)) {
             String element = raw.strip();
-            Matcher matcher = action.pattern().matcher(element);
-            boolean hit = matcher.find();
-            out.add(hit ? Replacement.expand(matcher, scratch.render(action.replacement())) : raw);
+            Matcher matcher = Regexes.search(action.pattern(), element);
+            out.add(
+                    matcher != null
+                            ? Replacement.expand(matcher, scratch.render(action.replacement()))
+                            : raw);
         }
         return out.toString();
     }

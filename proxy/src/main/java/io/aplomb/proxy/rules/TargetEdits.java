@@ -5,6 +5,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.HttpAction.TargetPart;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.sample.Regexes;
 import java.util.regex.Matcher;
 
 /** The actions on the request line (manual 4.2 "http-request set-path", replace-path and kin). */
@@ -20,9 +21,9 @@ final class TargetEdits {
                     case QUERY -> head.query();
                     case URI -> head.target();
                 };
-        Matcher matcher = action.pattern().matcher(present);
+        Matcher matcher = Regexes.search(action.pattern(), present);
         boolean pathless = action.part() != TargetPart.URI && head.path().isEmpty();
-        if (pathless || !matcher.find()) {
+        if (pathless || matcher == null) {
             return true;
         }
         String replacement = scratch.render(action.replacement());

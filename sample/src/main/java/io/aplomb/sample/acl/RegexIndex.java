@@ -38,7 +38,7 @@ final class RegexIndex<T> implements PatternIndex<T> {
         }
         GrowingList.Shown<Entry<T>> now = entries.shown();
         for (int i = 0; i < now.size(); i++) {
-            if (now.get(i).regex.matcher(text).find()) {
+            if (Regexes.search(now.get(i).regex, text) != null) {
                 return now.get(i).meaning;
             }
         }
@@ -49,8 +49,8 @@ final class RegexIndex<T> implements PatternIndex<T> {
     <R> @Nullable R search(String text, BiFunction<T, Matcher, R> use) {
         GrowingList.Shown<Entry<T>> now = entries.shown();
         for (int i = 0; i < now.size(); i++) {
-            Matcher matcher = now.get(i).regex.matcher(text);
-            if (matcher.find()) {
+            Matcher matcher = Regexes.search(now.get(i).regex, text);
+            if (matcher != null) {
                 return use.apply(now.get(i).meaning, matcher);
             }
         }

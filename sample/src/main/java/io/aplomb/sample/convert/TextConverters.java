@@ -199,16 +199,14 @@ final class TextConverters {
 
     /** As sed does: the first match, or all of them; {@code \1} stands for a group. */
     static String substitute(Pattern regex, String text, String replacement, boolean all) {
-        Matcher matcher = regex.matcher(text);
+        Matcher matcher = Regexes.search(regex, text);
         StringBuilder out = new StringBuilder();
         int copied = 0;
-        while (matcher.find()) {
+        while (matcher != null) {
             out.append(text, copied, matcher.start());
             appendReplacement(out, matcher, replacement);
             copied = matcher.end();
-            if (!all) {
-                break;
-            }
+            matcher = all ? Regexes.searchOn(matcher) : null;
         }
         return out.append(text, copied, text.length()).toString();
     }
