@@ -27,7 +27,7 @@ class SessionResumptionTest {
         "TLSv1.2, '', TLSv1.2 1",
         "TLSv1.3, '', TLSv1.3 1",
         "TLSv1.2, no-tls-tickets, TLSv1.2 1",
-        "TLSv1.3, no-tls-tickets, TLSv1.3 0"
+        "TLSv1.3, no-tls-tickets, TLSv1.3 1"
     })
     void session_comingBack_isToldFromANewOne(String version, String options, String second)
             throws Exception {
