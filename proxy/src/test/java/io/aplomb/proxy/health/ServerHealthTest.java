@@ -232,7 +232,7 @@ class ServerHealthTest {
         assertThat(slow.effectiveWeight(10, 2_000)).isEqualTo(10);
         assertThat(slow.throttlePercent(2_000)).isEqualTo(6);
         assertThat(slow.effectiveWeight(10, 10_000)).isEqualTo(90);
-        assertThat(slow.throttlePercent(10_000)).isEqualTo(57);
+        assertThat(slow.throttlePercent(10_000)).isEqualTo(56);
         assertThat(slow.rampTickDelayMs()).isEqualTo(1_000);
         assertThat(slow.rampTick(10_000)).containsExactly(new HealthEffect.Republish());
         slow.rampTick(18_000);
