@@ -103,7 +103,8 @@ public final class Listener {
 
     /** Whether all its sockets are open. From any thread. */
     public boolean isBound() {
-        return acceptors.stream().allMatch(acceptor -> acceptor.channel().isActive());
+        // Netty never calls a unix socket active that it has not bound itself.
+        return acceptors.stream().allMatch(acceptor -> acceptor.channel().isOpen());
     }
 
     /** Where it really listens: with the port the kernel chose when 0 was asked for. */
