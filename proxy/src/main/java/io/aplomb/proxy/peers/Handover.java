@@ -80,7 +80,7 @@ final class Handover implements PeerConnection.Host {
                             Resync.completed(),
                             true,
                             section.updatesAtOnce());
-            session.teach();
+            session.handOver();
             connection.begin(session);
         }
     }

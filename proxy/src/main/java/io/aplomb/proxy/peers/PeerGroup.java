@@ -387,7 +387,9 @@ final class PeerGroup implements PeerConnection.Host {
             remote.contact.heard(nowMs());
             if (message == PeerMessage.Control.HEARTBEAT) {
                 remote.counts = remote.counts.heartbeatHeard();
-            }
+            } else if (message instanceof PeerMessage.Control) {
+// The end of a lesson frees what was held for the other peers.
+changed(); }
         }
     }
 

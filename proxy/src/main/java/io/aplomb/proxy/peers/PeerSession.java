@@ -64,8 +64,10 @@ final class PeerSession {
         tables.forEach(TableLink::connected);
     }
 
-    /** Tells everything, as if the peer had asked for it. */
-    void teach() {
+    /** Gives all entries, each with the time it has left, to the process that follows this one. */
+void handOver() { teach(); tables.forEach(TableLink::skipNews); }
+
+private void teach() {
         tables.forEach(TableLink::beginLesson);
         teaching = Teaching.LESSON;
     }
@@ -154,7 +156,7 @@ final class PeerSession {
                 switch (teaching) {
                     case LESSON -> teach(out);
                     case TAUGHT -> false;
-                    case NONE -> !pupil && tell(out);
+                    case NONE -> !pupil && !resync.holdsNews() && tell(out);
                 };
         while (confirmations > 0) {
             MessageWriter.write(out, Control.RESYNC_CONFIRM);

@@ -18,6 +18,7 @@ final class Resync {
     private final Set<String> knowNoMore = new HashSet<>();
     private @Nullable String teacher;
     private boolean complete;
+private boolean overdue;
     private long waitsUntilMs;
 
     Resync(long nowMs) {
@@ -36,7 +37,11 @@ final class Resync {
         return complete;
     }
 
-    /** True if this peer, which is connected, is to be asked now. */
+    /** Whether changes wait for the end of a lesson, so that a count which began at zero here does not replace
+ * the true one elsewhere. A slow teacher holds them for {@link #PATIENCE_MS} at most. */
+boolean holdsNews() { return teacher != null && !overdue; }
+
+/** True if this peer, which is connected, is to be asked now. */
     boolean asks(String peer) {
         if (complete || teacher != null || knowNoMore.contains(peer)) {
             return false;
@@ -68,6 +73,7 @@ final class Resync {
 
     /** Lets time pass. */
     void tick(long nowMs) {
-        complete |= teacher == null && nowMs >= waitsUntilMs;
+        overdue = nowMs >= waitsUntilMs;
+complete |= teacher == null && overdue;
     }
 }

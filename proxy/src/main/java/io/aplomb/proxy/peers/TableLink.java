@@ -1,5 +1,6 @@
 package io.aplomb.proxy.peers;
 
+import io.aplomb.proxy.stick.StickTable.Origin;
 import io.aplomb.proxy.peers.PeerMessage.Acknowledgement;
 import io.aplomb.proxy.stick.EntryState;
 import io.aplomb.proxy.stick.StickTable;
@@ -58,21 +59,25 @@ final class TableLink {
         lessonEnd = table.latestChange();
     }
 
-    /** The peer has learnt all there was at the begin of the lesson. */
+    /** No change so far is news to the peer. */
+void skipNews() { told = table.latestChange(); }
+
+/** The peer has learnt all there was at the begin of the lesson. */
     void endLesson() {
         told = lessonEnd;
         acknowledged = lessonEnd;
     }
 
     /**
-     * Writes the next entries of a lesson, with the time they have left.
+     * Writes the next entries of a lesson, with the time they have left. Own changes that the peer was not
+ * told yet go as changes, for they count even where it has the entry.
      *
      * @return how many
      */
     int teach(ByteBuf out, int limit, boolean timed, ServerNames names) {
         List<EntryState> entries = table.changes(lessonAt, lessonEnd, limit);
         for (EntryState entry : entries) {
-            write(out, entry, timed, names);
+            write(out, entry, timed && entry.changeNumber() <= told, names);
             lessonAt = entry.changeNumber();
         }
         return entries.size();
@@ -126,7 +131,9 @@ final class TableLink {
     /** The peer told of an entry. */
     void learn(PeerMessage.Update update, TableShape theirs, ServerNames names) throws PeerFault {
         heard = update.number().orElse(heard + 1);
-        table.learn(EntryCodec.read(update, shape, theirs, names));
+        // Only lessons say how much time an entry has left.
+Origin origin = update.expiresInMs().isPresent() ? Origin.SNAPSHOT : Origin.CHANGE;
+table.learn(EntryCodec.read(update, shape, theirs, names), origin);
     }
 
     /** How it stands, for people. */

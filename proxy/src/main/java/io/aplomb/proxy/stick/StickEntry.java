@@ -23,6 +23,7 @@ final class StickEntry implements TableEntry {
     private int trackers;
     private long touchedMs;
     private long changeNumber = ChangeOrder.BEGINNING;
+    private boolean announced;
 
     StickEntry(StickTable table, Value key, long sequence, long nowMs) {
         this.table = table;
@@ -66,7 +67,12 @@ final class StickEntry implements TableEntry {
         changeNumber = number;
     }
 
-    @Nullable String serverName() {
+    /** Whether a change of it has gone to another machine, or come from the one that made it. */
+boolean isAnnounced() { return announced; }
+
+void markAnnounced() { announced = true; }
+
+@Nullable String serverName() {
         return serverName;
     }
 

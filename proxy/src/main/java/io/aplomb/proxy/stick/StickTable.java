@@ -299,17 +299,25 @@ public final class StickTable implements TrackingTable {
                 entry.changeNumber(), entry.key(), expiresInMs(entry, nowMs), entry.state(nowMs));
     }
 
-    /**
-     * Takes over an entry of another machine; nothing if the table is full.
-     *
+    /** How an entry of another machine comes here. */
+public enum Origin {
+/** From the machine that changed it, which tells all others too. */
+CHANGE,
+/** As part of all that a machine has, which may lack changes that are still on their way. */
+SNAPSHOT
+}
+
+/**
+     * Takes over an entry of another machine; nothing if the table is full. A snapshot does not replace
+ * an entry whose changes are announced: nobody would repeat the one that it undoes.
+ *
      * <p>What is learnt may expire before entries that stand in front of it. It is then not found
      * any more, and makes room when its turn comes.
      */
-    public void learn(EntryState state) {
-        locked(
-                nowMs -> {
-                    StickEntry entry = findOrMake(state.key(), nowMs);
-                    if (entry != null) {
+    public void learn(EntryState state, Origin origin) {
+locked(nowMs -> { StickEntry entry = findOrMake(state.key(), nowMs);
+if (entry != null && (origin == Origin.CHANGE || !entry.isAnnounced())) {
+if (origin == Origin.CHANGE) { entry.markAnnounced(); }
                         state.data().forEach((type, value) -> entry.restore(type, value, nowMs));
                         place(entry);
                         long leftMs = Math.min(spec.expireMs(), state.expiresInMs());
@@ -332,7 +340,7 @@ public final class StickTable implements TrackingTable {
             // One at a time: the former table is still in use.
             EntryState state = former.locked(nowMs -> former.state(entry, nowMs));
             if (state != null) {
-                learn(state);
+                learn(state, Origin.SNAPSHOT);
             }
         }
     }
