@@ -19,7 +19,7 @@ final class ContentRules {
     /** What becomes of the request. */
     enum Outcome {
         PASS,
-        /** A rule waits: see {@link io.aplomb.proxy.stream.RuleState#pause}. */
+        /** A rule waits; for a request, see {@link io.aplomb.proxy.stream.RuleState#pause}. */
         PAUSE,
         /** Close without an answer. */
         CLOSE,
@@ -54,18 +54,22 @@ final class ContentRules {
         return stream.backendConfig().rules().responseInspectDelayMs() > 0;
     }
 
-    static Outcome onResponse(Stream stream) {
+    /** @param mayWait more of the body may come, and there is time for it */
+static Outcome onResponse(Stream stream, boolean mayWait) {
         Proxy proxy = stream.backendConfig();
         if (proxy.rules().tcpResponseContent().isEmpty()) {
             return Outcome.PASS;
         }
-        return switch (TcpRules.responseContent(proxy, stream)) {
+        stream.inputFinal(!mayWait);
+TcpVerdict verdict = TcpRules.responseContent(proxy, stream);
+stream.inputFinal(true);
+return switch (verdict) {
+case MORE_INPUT -> Outcome.PAUSE;
             case ACCEPT,
                     SWITCH_TO_HTTP,
                     SWITCH_TO_HTTP2,
                     EXPECT_PROXY,
                     EXPECT_NETSCALER,
-                    MORE_INPUT,
                     PAUSE,
                     FAILED ->
                     Outcome.PASS;

@@ -69,7 +69,10 @@ final class ResponseDownload {
     /** The rule that waits for the body, null when none does. */
     private Verdict.@Nullable WaitForBody waiting;
 
-    /** Stands in for the server after a hit in a cache. */
+    /** A rule of {@code tcp-response content} waits for the body. */
+private boolean inspecting;
+
+/** Stands in for the server after a hit in a cache. */
     private @Nullable CachedDownload cached;
 
     /** The server was asked to close. */
@@ -126,7 +129,8 @@ final class ResponseDownload {
             cached.release();
             cached = null;
         }
-        waiting = null;
+        inspecting = false;
+waiting = null;
         headDone = false;
         if (compression != null) {
             compression.close();
@@ -179,7 +183,8 @@ final class ResponseDownload {
         } else if (in != null && !headDone) {
             anyByte = true;
             readHead(server, in);
-        } else if (in != null && waiting != null) {
+        } else if (in != null && inspecting) { inspect(server, in, true);
+} else if (in != null && waiting != null) {
             runRules(server, in);
         } else if (in != null) {
             pumpBody(server, in, null);
@@ -273,7 +278,7 @@ final class ResponseDownload {
     private void finalHead(ServerConnection server, ByteBuf in) {
         headDone = true;
         boolean late = ContentRules.readResponses(stream);
-        if (!late && endedByContentRules()) {
+        if (!late && !passesContentRules(false)) {
             return;
         }
         if (server.isStream()) {
@@ -300,14 +305,29 @@ final class ResponseDownload {
         HopFields.received(head);
         stream.figures().countHead(head);
         countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
-        if (late && endedByContentRules()) {
-            return;
-        }
-        if (compression != null) {
-            compression.decide(head, kind);
-        }
-        runRules(server, in);
-    }
+        if (late) {
+exchange.patience().beginBodyWait(stream.backendConfig().rules().responseInspectDelayMs());
+inspect(server, in, true);
+} else { beginRules(server, in); }
+}
+
+private void inspect(ServerConnection server, ByteBuf in, boolean hasTime) {
+Payload content = buffered();
+if (passesContentRules(hasTime && content != null && !content.complete())) { beginRules(server, in); }
+}
+
+/** Lets a content rule that waits decide on what has come; false if none waits. */
+boolean endInspection() {
+if (!inspecting) { return false; }
+ServerConnection server = exchange.server();
+inspect(server, Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER), false);
+return true;
+}
+
+private void beginRules(ServerConnection server, ByteBuf in) {
+if (compression != null) { compression.decide(head, body.kind()); }
+runRules(server, in);
+}
 
     private void countAnswer() {
         stream.countServer(Counter.REQUESTS);
@@ -338,7 +358,7 @@ final class ResponseDownload {
 
     /** Whether a rule waits for the body. */
     boolean isWaiting() {
-        return waiting != null;
+        return waiting != null || inspecting;
     }
 
     /** What has come of the body, before any of it is passed on; null without a head. */
@@ -362,10 +382,13 @@ final class ResponseDownload {
         return new CopiedPayload(octets, complete, head.contentLength());
     }
 
-    private boolean endedByContentRules() {
-        over = exchange.endedBy(ContentRules.onResponse(stream));
-        return over;
-    }
+    private boolean passesContentRules(boolean mayWait) {
+ContentRules.Outcome outcome = ContentRules.onResponse(stream, mayWait);
+inspecting = outcome == ContentRules.Outcome.PAUSE;
+if (inspecting) { exchange.patience().awaitResponseBody(); return false; }
+over = exchange.endedBy(outcome);
+return !over;
+}
 
     private Compliance compliance() {
         return stream.backendConfig().http().acceptInvalidResponse()
@@ -616,8 +639,7 @@ final class ResponseDownload {
         }
         ServerConnection server = exchange.server();
         ByteBuf rest = server.input();
-        if (waiting != null) {
-            pump();
+        if (isWaiting()) { pump();
             exchange.client().flush();
             return;
         }
