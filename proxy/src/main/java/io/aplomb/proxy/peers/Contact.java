@@ -92,4 +92,7 @@ final class Contact {
     long callsInMs(long nowMs) {
         return state == State.APART ? Math.max(0, callAtMs - nowMs) : 0;
     }
+
+/** How long until the next heartbeat, while there is a connection. */
+long beatsInMs(long nowMs) { return Math.max(0, spokeMs + HEARTBEAT_MS - nowMs); }
 }

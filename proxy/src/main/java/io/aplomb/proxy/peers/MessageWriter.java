@@ -50,11 +50,11 @@ final class MessageWriter {
         text(content, table.name());
         Varint.write(content, table.keyType());
         Varint.write(content, table.keyLength());
-        long stored = 0;
+        
         ByteBuf parameters = Unpooled.buffer();
         for (Column column : table.columns()) {
             int number = Columns.ORDER.indexOf(column.type());
-            stored |= 1L << number;
+            
             if (column.type().isArray() || column.type().isRate()) {
                 Varint.write(parameters, number);
             }
@@ -65,7 +65,7 @@ final class MessageWriter {
                 Varint.write(parameters, column.periodMs());
             }
         }
-        Varint.write(content, stored);
+        Varint.write(content, table.dataTypes());
         Varint.write(content, table.expireMs());
         content.writeBytes(parameters);
         write(out, DEFINITION, content);

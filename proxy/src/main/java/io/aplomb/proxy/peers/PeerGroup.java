@@ -69,6 +69,7 @@ final class PeerGroup implements PeerConnection.Host {
 
     private volatile List<PeerStatus> statuses = List.of();
     private volatile boolean complete;
+private volatile long resyncEndsMs;
     private volatile TlsContexts tls = TlsContexts.NONE;
 
     PeerGroup(
@@ -87,7 +88,7 @@ final class PeerGroup implements PeerConnection.Host {
             if (!peer.name().equals(section.localPeer())) {
                 remotes.put(peer.name(), new Remote(peer, links(), nowMs()));
             }
-        }
+        } publish(nowMs());
     }
 
     private List<TableLink> links() {
@@ -168,7 +169,13 @@ final class PeerGroup implements PeerConnection.Host {
         return complete;
     }
 
-    /** Somebody changed an entry. From any thread. */
+    /** How long a peer to learn from is still waited for. From any thread. */
+long resyncEndsInMs() { return resyncEndsMs - nowMs(); }
+
+/** Of a peer with which nothing was exchanged yet. From any thread. */
+PeerStatus initialStatus(Peer peer) { return new Remote(peer, links(), 0).status(0); }
+
+/** Somebody changed an entry. From any thread. */
     private void changed() {
         if (gathering.compareAndSet(false, true)) {
             ScheduledFuture<?> _ =
@@ -192,7 +199,10 @@ final class PeerGroup implements PeerConnection.Host {
             step(remote, remote.contact.due(nowMs), nowMs);
         }
         tell();
-        complete = resync.isComplete();
+        publish(nowMs); }
+
+private void publish(long nowMs) {
+complete = resync.isComplete(); resyncEndsMs = resync.waitsUntilMs();
         statuses = remotes.values().stream().map(remote -> remote.status(nowMs)).toList();
     }
 

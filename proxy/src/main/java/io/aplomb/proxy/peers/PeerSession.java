@@ -116,7 +116,7 @@ private void teach() {
         heardOf = null;
         for (TableLink link : tables) {
             if (link.shape().name().equals(theirs.name()) && link.shape().hasKeysOf(theirs)) {
-                heardOf = new Heard(link, theirs);
+                heardOf = new Heard(link, theirs); link.defined(theirs);
                 // One number for each table, or a peer could fill the map.
                 theirTables.values().removeIf(former -> former.link() == link);
                 theirTables.put(theirs.id(), heardOf);

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.peers;
 
+import io.aplomb.proxy.stick.StickTable;
 import io.aplomb.proxy.peers.Greeting.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastStatus what became of the last greeting, null before the first
  * @param greetedMs when that was, on the monotonic clock
  * @param callsInMs until the next attempt, 0 if none is planned
+ * @param beatsInMs until the next heartbeat, if connected
  */
 record PeerStatus(
         String name,
@@ -18,7 +20,7 @@ record PeerStatus(
         String address,
         @Nullable Status lastStatus,
         long greetedMs,
-        long callsInMs,
+        long callsInMs, long beatsInMs,
         Counts counts,
         List<Table> tables) {
 
@@ -52,5 +54,5 @@ record PeerStatus(
     }
 
     /** How far a table is told and heard, in numbers of changes. */
-    record Table(String name, int id, long told, long acknowledged, long heard) {}
+    record Table(StickTable table, int id, @Nullable TableShape theirs, long told, long acknowledged, long heard, long heardSaid) {}
 }

@@ -33,7 +33,7 @@ final class Remote {
                 peer.endpoint().text(),
                 lastStatus,
                 greetedMs,
-                contact.callsInMs(nowMs),
+                contact.callsInMs(nowMs), contact.beatsInMs(nowMs),
                 counts,
                 tables.stream().map(TableLink::status).toList());
     }

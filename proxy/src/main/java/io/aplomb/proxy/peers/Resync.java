@@ -76,4 +76,7 @@ boolean holdsNews() { return teacher != null && !overdue; }
         overdue = nowMs >= waitsUntilMs;
 complete |= teacher == null && overdue;
     }
+
+/** When somebody to ask is no longer waited for. */
+long waitsUntilMs() { return waitsUntilMs; }
 }

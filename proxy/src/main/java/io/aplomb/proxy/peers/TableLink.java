@@ -31,6 +31,7 @@ final class TableLink {
     private long lessonEnd;
     private int heard;
     private int heardSaid;
+private @Nullable TableShape remoteShape;
 
     TableLink(StickTable table, int id) {
         this.table = table;
@@ -128,7 +129,10 @@ void skipNews() { told = table.latestChange(); }
         acknowledged = full > told ? Math.max(0, full - WIRE_BITS - 1) : full;
     }
 
-    /** The peer told of an entry. */
+    /** The peer has said what its table is like. */
+void defined(TableShape theirs) { remoteShape = theirs; }
+
+/** The peer told of an entry. */
     void learn(PeerMessage.Update update, TableShape theirs, ServerNames names) throws PeerFault {
         heard = update.number().orElse(heard + 1);
         // Only lessons say how much time an entry has left.
@@ -139,7 +143,7 @@ table.learn(EntryCodec.read(update, shape, theirs, names), origin);
     /** How it stands, for people. */
     PeerStatus.Table status() {
         return new PeerStatus.Table(
-                table.name(), shape.id(), told, acknowledged, Integer.toUnsignedLong(heard));
+                table, shape.id(), remoteShape, told, acknowledged, Integer.toUnsignedLong(heard), Integer.toUnsignedLong(heardSaid));
     }
 
     /** What to acknowledge, or null if nothing came since. */

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.peers;
 
+import io.aplomb.proxy.stick.Columns;
 import io.aplomb.model.proxy.StickTableSpec;
 import io.aplomb.proxy.stick.Columns.Column;
 import io.aplomb.proxy.stick.StickTable;
@@ -63,7 +64,10 @@ record TableShape(
                 : spec.keyLength();
     }
 
-    boolean hasTextKeys() {
+    /** A bit for each type of data that it stores. */
+long dataTypes() { return columns.stream().mapToLong(column -> 1L << Columns.ORDER.indexOf(column.type())).reduce(0, (a, b) -> a | b); }
+
+boolean hasTextKeys() {
         return keyType == STRING;
     }
 
