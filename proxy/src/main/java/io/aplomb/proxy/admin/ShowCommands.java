@@ -75,7 +75,7 @@ final class ShowCommands {
             return StatsJson.stats(snapshot, filter);
         }
         return rest.contains("typed")
-                ? StatsText.typed(snapshot, filter)
+                ? StatsText.typed(snapshot, filter, rest.contains("desc"))
                 : StatsText.csv(snapshot, filter);
     }
 

@@ -76,7 +76,7 @@ public final class StatsService {
                 switch (query.form()) {
                     case HTML -> new HtmlPage(page, query, snapshot, admin).write();
                     case CSV -> StatsText.csv(snapshot, filter);
-                    case TYPED -> StatsText.typed(snapshot, filter);
+                    case TYPED -> StatsText.typed(snapshot, filter, false);
                     case JSON -> StatsJson.stats(snapshot, filter);
                     case JSON_SCHEMA -> StatsJson.schema();
                 };

@@ -41,21 +41,26 @@ public final class StatsText {
         return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 
-    /** A line for each value: {@code F.2.0.0.pxname.1:KNS:str:web}. */
-    public static String typed(StatsSnapshot snapshot, StatsFilter filter) {
+    /** A line for each value: {@code F.2.0.0.pxname.1:KNS:str:web}.
+ *
+ * @param described with what each value means
+ */
+    public static String typed(StatsSnapshot snapshot, StatsFilter filter, boolean described) {
         StringBuilder out = new StringBuilder();
-        rows(snapshot, filter).forEach(row -> typed(row, out));
+        rows(snapshot, filter).forEach(row -> typed(row, described, out));
         return out.toString();
     }
 
-    private static void typed(StatsRow row, StringBuilder out) {
+    private static void typed(StatsRow row, boolean described, StringBuilder out) {
         for (Column column : Column.values()) {
             if (row.has(column)) {
                 out.append(row.kind().letter()).append('.').append(row.proxyId());
                 out.append('.').append(row.id()).append('.').append(column.position());
                 out.append('.').append(column.word()).append(".1:");
                 out.append(column.tags(row.kind())).append(':').append(column.type().word());
-                out.append(':').append(row.text(column)).append('\n');
+                out.append(':').append(row.text(column));
+if (described) { out.append(":\"").append(column.description()).append('"'); }
+out.append('\n');
             }
         }
     }
