@@ -106,9 +106,7 @@ public final class LogFormatParser {
                 return null;
             }
             LogFlags flags = defaults;
-            for (String word : text.substring(at + 1, end).split(",")) {
-                String flag = word.strip();
-                if (!flag.matches("[+-]?[QXEM]")) {
+            for (String flag : text.substring(at + 1, end).split("[, ]")) { if (!flag.matches("([+-]?[QXEM])?")) {
                     refuse(
                             at,
                             end - at + 1,

@@ -62,7 +62,7 @@ final class CompressionDirectives {
         } while (line.hasNext());
     }
 
-    private static void offload(Line line, ProxyDraft proxy) {
+    private static void offload(Line line, ProxyDraft proxy) { line.ignoreRest();
         if (proxy.isDefaults()) {
             line.warning(
                     line.keyword(),

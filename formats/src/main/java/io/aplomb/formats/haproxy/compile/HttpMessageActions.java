@@ -120,17 +120,16 @@ final class HttpMessageActions {
     /** The name of a header. */
     static String name(Line line) throws Refusal {
         Word word = line.take("a header name");
-        for (char c : word.text().toCharArray()) {
+        String name = word.text().replaceFirst("(?<=.):$", "");
+if (!word.is(name)) { line.warning(word, "the header is taken to be '%s'".formatted(name), "leave out the colon"); }
+for (char c : name.toCharArray()) {
             // RFC 9110 5.6.2: a token.
             boolean token = c > ' ' && c < 127 && "()<>@,;:\\\"/[]?={}".indexOf(c) < 0;
             if (!token) {
                 throw line.error(
                         word,
                         "'%s' cannot be the name of a header".formatted(word.text()),
-                        word.text().endsWith(":") ? "leave out the colon" : "use a plain name");
-            }
-        }
-        return word.text();
+                        "use a plain name"); } } return name;
     }
 
     private LogFormat format(Line line, RuleSite site, String expected) throws Refusal {

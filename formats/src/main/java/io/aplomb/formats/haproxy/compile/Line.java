@@ -1,5 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
@@ -22,7 +24,13 @@ import java.util.stream.Collectors;
  */
 final class Line {
 
-    private final List<Word> words;
+    /** A number with a tail that HAProxy does not read: {@code 10k}, {@code 5%}, {@code 1,000}. */
+private static final Pattern NUMBER_AND_TAIL = Pattern.compile("(\\d+)(?:[kKs%;]|,[\\d,]*)");
+
+/** The same for a time: {@code 30sec}, {@code 1m30s}. */
+private static final Pattern TIME_AND_TAIL = Pattern.compile("(\\d+(?>us|ms|[smhd])).+");
+
+private final List<Word> words;
     private final Modifier modifier;
     private final Diagnostics diagnostics;
     private int next;
@@ -154,7 +162,22 @@ final class Line {
         }
     }
 
-    /** One of these words, which must be there. */
+    /** Passes over further words, where HAProxy does so. */
+void ignoreRest() {
+if (hasNext()) {
+Word extra = rest().getFirst();
+warning(extra, "the line is ignored from '%s' on".formatted(extra.text()), "remove it, or put a value with blanks in quotes");
+}
+}
+
+private Word withoutTail(Word word, Pattern valueAndTail) {
+Matcher parts = valueAndTail.matcher(word.text());
+if (!parts.matches()) { return word; }
+warning(word, "'%s' is read as '%s', as HAProxy does".formatted(word.text(), parts.group(1)), "write that, if it is what you mean");
+return new Word(parts.group(1), false, word.position(), word.width());
+}
+
+/** One of these words, which must be there. */
     String oneOf(String what, Collection<String> choices) throws Refusal {
         Word word = take(what + " (" + String.join(", ", choices) + ")");
         if (!choices.contains(word.text())) {
@@ -164,8 +187,7 @@ final class Line {
     }
 
     /** The next word as a number within both limits. */
-    int integer(String expected, int least, int most) throws Refusal {
-        Word word = take(expected);
+    int integer(String expected, int least, int most) throws Refusal { Word word = withoutTail(take(expected), NUMBER_AND_TAIL);
         return value(word, text -> (int) SizeValue.parseInteger(text, least, most));
     }
 
@@ -185,12 +207,12 @@ final class Line {
 
     /** The next word as a time; a bare number is milliseconds. */
     long timeMs(String expected) throws Refusal {
-        return value(take(expected), TimeValue::parseMs);
+        return value(withoutTail(take(expected), TIME_AND_TAIL), TimeValue::parseMs);
     }
 
     /** The next word as a time; a bare number is seconds. */
     long timeInSecondsMs(String expected) throws Refusal {
-        return value(take(expected), text -> TimeValue.parseMs(text, "s"));
+        return value(withoutTail(take(expected), TIME_AND_TAIL), text -> TimeValue.parseMs(text, "s"));
     }
 
     /** The next word as a size or count with k, m or g. */

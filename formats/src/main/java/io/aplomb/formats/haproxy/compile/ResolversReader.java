@@ -29,6 +29,7 @@ final class ResolversReader {
 
     private static final int MOST_PAYLOAD = 65_535;
     private static final int MOST_TRIES = 1_000;
+private static final long DEFAULT_PERIOD_MS = 1_000;
 
     private final Load load;
     private final Directives directives;
@@ -81,8 +82,7 @@ final class ResolversReader {
     private static long period(Line line) throws Refusal {
         long periodMs = line.timeMs("a time");
         if (periodMs == 0) {
-            throw line.error(
-                    line.last(), "name servers cannot be asked without a pause", "write: 1s");
+            line.warning(line.last(), "name servers are not asked without a pause: 1s is used", "write: 1s"); return DEFAULT_PERIOD_MS;
         }
         return periodMs;
     }
@@ -152,8 +152,8 @@ final class ResolversReader {
     private static final class Draft {
         private final List<NameServer> nameServers = new ArrayList<>();
         private int tries = 3;
-        private long resolveMs = 1_000;
-        private long retryMs = 1_000;
+        private long resolveMs = DEFAULT_PERIOD_MS;
+        private long retryMs = DEFAULT_PERIOD_MS;
         private int payload = LEAST_PAYLOAD;
         private long validMs = 10_000;
         private long obsoleteMs;

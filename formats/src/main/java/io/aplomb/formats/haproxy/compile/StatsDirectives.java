@@ -18,7 +18,7 @@ final class StatsDirectives {
     }
 
     void register(Registry<ProxyDraft> registry) {
-        turnsOn(registry, "enable", (line, stats) -> line.end());
+        turnsOn(registry, "enable", (line, stats) -> {});
         turnsOn(registry, "uri", (line, stats) -> stats.uri = line.text("a URI prefix"));
         turnsOn(registry, "realm", (line, stats) -> stats.realm = line.text("a realm"));
         turnsOn(
@@ -48,7 +48,7 @@ final class StatsDirectives {
         registry.on(
                 "stats " + word,
                 (line, proxy) -> {
-                    handler.read(line, proxy.stats);
+                    handler.read(line, proxy.stats); line.ignoreRest();
                     proxy.stats.turnOn(line.keyword());
                 });
     }
@@ -65,9 +65,8 @@ final class StatsDirectives {
 
     private static void auth(Line line, StatsDraft stats) throws Refusal {
         Word word = line.take("USER:PASSWORD");
-        line.end();
         int colon = word.text().indexOf(':');
-        if (colon <= 0 || stats.users.size() >= MAX_CREDENTIALS) {
+        if (colon < 0 || stats.users.size() >= MAX_CREDENTIALS) {
             throw line.error(word, "expected USER:PASSWORD");
         }
         String user = word.text().substring(0, colon);

@@ -181,7 +181,8 @@ final class StickDirectives {
         for (String item : splitOutsideParentheses(word.text())) {
             int open = item.indexOf('(');
             String name = open < 0 ? item : item.substring(0, open);
-            TableDataType type = TableDataType.of(name);
+            // Older versions call it server_name.
+TableDataType type = TableDataType.of(name.equals("server_name") ? "server_key" : name);
             if (type == null || (open >= 0 && !item.endsWith(")"))) {
                 throw line.unknown(
                         word,
@@ -229,7 +230,7 @@ final class StickDirectives {
                 start = i + 1;
             }
         }
-        items.add(text.substring(start));
+        if (start < text.length()) { items.add(text.substring(start)); }
         return items;
     }
 }
