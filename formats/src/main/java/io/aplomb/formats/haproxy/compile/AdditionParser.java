@@ -85,7 +85,7 @@ final class AdditionParser implements RuntimeParser {
                                     blank);
             return build(load, draft(backend), server, id);
         } catch (Refusal refusal) {
-            throw refused(load, refusal);
+            throw new RefusedChangeException(errors(load, refusal), refusal);
         }
     }
 
@@ -188,9 +188,8 @@ final class AdditionParser implements RuntimeParser {
             if (!load.diagnostics().isEmpty()) {
                 throw new RefusedChangeException(told(load.diagnostics().all().getFirst()));
             }
-            return variable;
-        } catch (Refusal refusal) {
-            throw refused(load, refusal);
+            return variable; } catch (Refusal refusal) {
+throw new RefusedChangeException(errors(load, refusal).stripTrailing(), refusal);
         }
     }
 
@@ -249,9 +248,9 @@ final class AdditionParser implements RuntimeParser {
         }
     }
 
-    private static RefusedChangeException refused(Load load, Refusal refusal) {
+    private static String errors(Load load, Refusal refusal) {
         Optional.ofNullable(refusal.diagnostic()).ifPresent(load.diagnostics()::add);
-        return new RefusedChangeException(errors(load), refusal);
+        return errors(load);
     }
 
     private static String errors(Load load) {
@@ -265,9 +264,7 @@ final class AdditionParser implements RuntimeParser {
         if (!error.position().file().equals(COMMAND.file())) {
             return error.render();
         }
-        // Scripts know HAProxy's word for a parameter.
-        String message = error.message().replaceFirst("^unknown option ", "unknown keyword ");
-        return error.suggestion() == null ? message : message + "; " + error.suggestion();
+        return CommandWording.of(error);
     }
 
     /** A certificate may be in memory only ({@code new ssl cert}): who loads it knows. */
