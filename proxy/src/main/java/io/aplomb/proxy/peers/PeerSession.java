@@ -86,7 +86,7 @@ private void teach() {
             case PeerMessage.Switch(int table) -> heardOf = theirTables.get(table);
             case PeerMessage.Update update -> {
                 if (heardOf != null) {
-                    heardOf.link().learn(update, heardOf.theirs(), names);
+                    heardOf.link().learn(peer, update, heardOf.theirs(), names);
                 }
             }
             case Acknowledgement(int table, int update) -> acknowledged(table, update);

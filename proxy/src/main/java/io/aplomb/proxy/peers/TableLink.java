@@ -133,10 +133,10 @@ void skipNews() { told = table.latestChange(); }
 void defined(TableShape theirs) { remoteShape = theirs; }
 
 /** The peer told of an entry. */
-    void learn(PeerMessage.Update update, TableShape theirs, ServerNames names) throws PeerFault {
+    void learn(String peer, PeerMessage.Update update, TableShape theirs, ServerNames names) throws PeerFault {
         heard = update.number().orElse(heard + 1);
         // Only lessons say how much time an entry has left.
-Origin origin = update.expiresInMs().isPresent() ? Origin.SNAPSHOT : Origin.CHANGE;
+Origin origin = new Origin(peer, update.expiresInMs().isPresent());
 table.learn(EntryCodec.read(update, shape, theirs, names), origin);
     }
 

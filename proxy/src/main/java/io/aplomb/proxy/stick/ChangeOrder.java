@@ -70,7 +70,7 @@ final class ChangeOrder {
                 break;
             }
             found.add(each.getValue());
-if (each.getKey() > 0) { each.getValue().markAnnounced(); }
+if (each.getKey() > 0) { each.getValue().announcedBy(""); }
             latestTold = Math.max(latestTold, each.getKey());
         }
         return found;

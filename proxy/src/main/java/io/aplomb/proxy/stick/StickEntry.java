@@ -23,7 +23,7 @@ final class StickEntry implements TableEntry {
     private int trackers;
     private long touchedMs;
     private long changeNumber = ChangeOrder.BEGINNING;
-    private boolean announced;
+    private @Nullable String announcer;
 
     StickEntry(StickTable table, Value key, long sequence, long nowMs) {
         this.table = table;
@@ -67,10 +67,10 @@ final class StickEntry implements TableEntry {
         changeNumber = number;
     }
 
-    /** Whether a change of it has gone to another machine, or come from the one that made it. */
-boolean isAnnounced() { return announced; }
+    /** The peer that last told the others of a change: empty for this machine, null for none. */
+@Nullable String announcer() { return announcer; }
 
-void markAnnounced() { announced = true; }
+void announcedBy(String peer) { announcer = peer; }
 
 @Nullable String serverName() {
         return serverName;

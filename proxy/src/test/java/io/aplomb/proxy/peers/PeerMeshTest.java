@@ -1,5 +1,6 @@
 package io.aplomb.proxy.peers;
 
+import io.aplomb.proxy.stick.StickTable.Origin;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.api.Test;
@@ -60,13 +61,23 @@ Machine fresh = machines.getFirst();
 List<Machine> old = machines.subList(1, machines.size());
 for (Machine machine : old) {
 machine.resync.tick(Resync.PATIENCE_MS);
-machine.table.learn(new EntryState(0, Value.of("k"), 0, Map.of(TableDataType.GPC0, new StoredValue.Numbers(List.of(1_000L)))), StickTable.Origin.CHANGE);
+machine.learn(1_000, new Origin("a", false));
 }
 fresh.count("k");
 old.forEach(machine -> connect(fresh, machine));
 settle();
 
 assertEverywhere("k", 1_000L);
+}
+
+@Test
+void snapshot_afterAChange_countsFromTheSamePeerOnly() {
+Machine machine = machines.getFirst();
+machine.learn(2, new Origin("b", false));
+machine.learn(3, new Origin("b", true));
+machine.learn(1, new Origin("c", true));
+
+assertThat(machine.get("k")).isEqualTo(3);
 }
 
 private void assertEverywhere(String key, Long count) {
@@ -105,6 +116,11 @@ private final Resync resync = new Resync(0);
 Machine(String name) { this.name = name; }
 
 PeerSession sessionWith(Machine other) { return new PeerSession(other.name, List.of(new TableLink(table, 1)), resync, true, 10); }
+
+void learn(long count, Origin origin) {
+StoredValue value = new StoredValue.Numbers(List.of(count));
+table.learn(new EntryState(0, Value.of("k"), 0, Map.of(TableDataType.GPC0, value)), origin);
+}
 
 void count(String key) { table.count(Objects.requireNonNull(table.obtain(Value.of(key))), TableDataType.GPC0, 0, 1); }
 
