@@ -1,12 +1,12 @@
 package io.aplomb.proxy;
 
-import io.aplomb.proxy.runtime.Counter;
-import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.LoopTuning;
 import io.aplomb.proxy.admin.Liveness;
 import io.aplomb.proxy.admin.ProcessControl;
 import io.aplomb.proxy.net.RunQueue;
+import io.aplomb.proxy.runtime.BackendRuntime;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.FrontendRuntime;
 import io.aplomb.proxy.stats.ProcessLoad;
 import io.aplomb.sample.Value;
@@ -37,8 +37,17 @@ record EngineControl(ProxyEngine engine, BiConsumer<FrontendRuntime, String> log
     @Override
     public boolean stop(FrontendRuntime frontend) {
         engine.shutDown(frontend);
-BackendRuntime backend = frontend.config().backend() == null ? null : engine.proxies().backend(frontend.name());
-log.accept(frontend, "Proxy %s stopped (cumulated conns: FE: %d, BE: %d).".formatted(frontend.name(), frontend.counters().sum(Counter.CONNECTIONS), backend == null ? 0 : backend.counters().sum(Counter.SESSIONS)));
+        BackendRuntime backend =
+                frontend.config().backend() == null
+                        ? null
+                        : engine.proxies().backend(frontend.name());
+        log.accept(
+                frontend,
+                "Proxy %s stopped (cumulated conns: FE: %d, BE: %d)."
+                        .formatted(
+                                frontend.name(),
+                                frontend.counters().sum(Counter.CONNECTIONS),
+                                backend == null ? 0 : backend.counters().sum(Counter.SESSIONS)));
         return true;
     }
 

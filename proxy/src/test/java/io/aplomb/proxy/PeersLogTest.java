@@ -1,6 +1,7 @@
 package io.aplomb.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedClient;
@@ -40,24 +41,32 @@ class PeersLogTest {
         }
     }
 
-@Test
-void showPeers_afterALesson_hasHaproxysLayout() throws Exception {
-int port = Ports.free();
-String section = """
+    @Test
+    void showPeers_afterALesson_hasHaproxysLayout() throws Exception {
+        int port = Ports.free();
+        String section =
+                """
     peers p
         peer test 127.0.0.1:%d
         peer other 127.0.0.1:1
         table t type ip size 9 store gpc0
     """;
-try (ServerUnderTest running = ServerUnderTest.start(section.formatted(port)); Wire other = ScriptedClient.connect(port)) {
-running.server().command("set table p/t key 192.0.2.1 data.gpc0 1");
-other.send("HAProxyS 2.1\ntest\nother 1 0\n").expect("200\n");
-other.send("\0\1");
-Supplier<String> shown = () -> running.server().command("show peers - p");
-Patience.await("the change is told", () -> shown.get().contains("last_pushed=1"), shown::get);
+        try (ServerUnderTest running = ServerUnderTest.start(section.formatted(port));
+                Wire other = ScriptedClient.connect(port)) {
+            running.server().command("set table p/t key 192.0.2.1 data.gpc0 1");
+            other.send("HAProxyS 2.1\ntest\nother 1 0\n").expect("200\n");
+            other.send("\0\1");
+            Supplier<String> shown = () -> running.server().command("show peers - p");
+            Patience.await(
+                    "the change is told", () -> shown.get().contains("last_pushed=1"), shown::get);
 
-assertThat(shown.get()).containsPattern("^0x\\w+: \\[\\S+] id=p disabled=0 flags=0x3 resync_timeout=")
-.containsSubsequence("id=other(remote,active) addr=127.0.0.1:1 last_status=ESTA", "id=p/t update=1 localupdate=1", "id=test(local,inactive)", "last_acked=0 last_pushed=0 last_get=0");
-}
-}
+            assertThat(shown.get())
+                    .containsPattern("^0x\\w+: \\[\\S+] id=p disabled=0 flags=0x3 resync_timeout=")
+                    .containsSubsequence(
+                            "id=other(remote,active) addr=127.0.0.1:1 last_status=ESTA",
+                            "id=p/t update=1 localupdate=1",
+                            "id=test(local,inactive)",
+                            "last_acked=0 last_pushed=0 last_get=0");
+        }
+    }
 }

@@ -57,7 +57,8 @@ final class SettingCommands {
                     : "Too many arguments. Spaces must be escaped using a backslash.\n";
         }
         String name = rest.getFirst();
-        if (name.matches("(sess|txn|req|res|check)\\..+")) { return "'set var': cannot set variable '%s', only scope 'proc' is permitted here."
+        if (name.matches("(sess|txn|req|res|check)\\..+")) {
+            return "'set var': cannot set variable '%s', only scope 'proc' is permitted here."
                     .formatted(name);
         }
         around.process()

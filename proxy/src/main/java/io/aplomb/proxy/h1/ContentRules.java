@@ -54,17 +54,19 @@ final class ContentRules {
         return stream.backendConfig().rules().responseInspectDelayMs() > 0;
     }
 
-    /** @param mayWait more of the body may come, and there is time for it */
-static Outcome onResponse(Stream stream, boolean mayWait) {
+    /**
+     * @param mayWait more of the body may come, and there is time for it
+     */
+    static Outcome onResponse(Stream stream, boolean mayWait) {
         Proxy proxy = stream.backendConfig();
         if (proxy.rules().tcpResponseContent().isEmpty()) {
             return Outcome.PASS;
         }
         stream.inputFinal(!mayWait);
-TcpVerdict verdict = TcpRules.responseContent(proxy, stream);
-stream.inputFinal(true);
-return switch (verdict) {
-case MORE_INPUT -> Outcome.PAUSE;
+        TcpVerdict verdict = TcpRules.responseContent(proxy, stream);
+        stream.inputFinal(true);
+        return switch (verdict) {
+            case MORE_INPUT -> Outcome.PAUSE;
             case ACCEPT,
                     SWITCH_TO_HTTP,
                     SWITCH_TO_HTTP2,

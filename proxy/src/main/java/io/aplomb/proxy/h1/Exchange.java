@@ -769,7 +769,9 @@ final class Exchange implements Dispatch.Owner {
                 client.flush();
             }
             case AWAITING_RESPONSE -> {
-                if (download.endInspection()) { client.flush(); } else if (download.isWaiting() || !retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
+                if (download.endInspection()) {
+                    client.flush();
+                } else if (download.isWaiting() || !retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
                     answer(ErrorKind.RESPONSE_TIMEOUT);
                     client.flush();
                 }

@@ -70,9 +70,9 @@ final class ResponseDownload {
     private Verdict.@Nullable WaitForBody waiting;
 
     /** A rule of {@code tcp-response content} waits for the body. */
-private boolean inspecting;
+    private boolean inspecting;
 
-/** Stands in for the server after a hit in a cache. */
+    /** Stands in for the server after a hit in a cache. */
     private @Nullable CachedDownload cached;
 
     /** The server was asked to close. */
@@ -130,7 +130,7 @@ private boolean inspecting;
             cached = null;
         }
         inspecting = false;
-waiting = null;
+        waiting = null;
         headDone = false;
         if (compression != null) {
             compression.close();
@@ -183,8 +183,9 @@ waiting = null;
         } else if (in != null && !headDone) {
             anyByte = true;
             readHead(server, in);
-        } else if (in != null && inspecting) { inspect(server, in, true);
-} else if (in != null && waiting != null) {
+        } else if (in != null && inspecting) {
+            inspect(server, in, true);
+        } else if (in != null && waiting != null) {
             runRules(server, in);
         } else if (in != null) {
             pumpBody(server, in, null);
@@ -306,28 +307,37 @@ waiting = null;
         stream.figures().countHead(head);
         countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
         if (late) {
-exchange.patience().beginBodyWait(stream.backendConfig().rules().responseInspectDelayMs());
-inspect(server, in, true);
-} else { beginRules(server, in); }
-}
+            exchange.patience()
+                    .beginBodyWait(stream.backendConfig().rules().responseInspectDelayMs());
+            inspect(server, in, true);
+        } else {
+            beginRules(server, in);
+        }
+    }
 
-private void inspect(ServerConnection server, ByteBuf in, boolean hasTime) {
-Payload content = buffered();
-if (passesContentRules(hasTime && content != null && !content.complete())) { beginRules(server, in); }
-}
+    private void inspect(ServerConnection server, ByteBuf in, boolean hasTime) {
+        Payload content = buffered();
+        if (passesContentRules(hasTime && content != null && !content.complete())) {
+            beginRules(server, in);
+        }
+    }
 
-/** Lets a content rule that waits decide on what has come; false if none waits. */
-boolean endInspection() {
-if (!inspecting) { return false; }
-ServerConnection server = exchange.server();
-inspect(server, Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER), false);
-return true;
-}
+    /** Lets a content rule that waits decide on what has come; false if none waits. */
+    boolean endInspection() {
+        if (!inspecting) {
+            return false;
+        }
+        ServerConnection server = exchange.server();
+        inspect(server, Objects.requireNonNullElse(server.input(), Unpooled.EMPTY_BUFFER), false);
+        return true;
+    }
 
-private void beginRules(ServerConnection server, ByteBuf in) {
-if (compression != null) { compression.decide(head, body.kind()); }
-runRules(server, in);
-}
+    private void beginRules(ServerConnection server, ByteBuf in) {
+        if (compression != null) {
+            compression.decide(head, body.kind());
+        }
+        runRules(server, in);
+    }
 
     private void countAnswer() {
         stream.countServer(Counter.REQUESTS);
@@ -383,12 +393,15 @@ runRules(server, in);
     }
 
     private boolean passesContentRules(boolean mayWait) {
-ContentRules.Outcome outcome = ContentRules.onResponse(stream, mayWait);
-inspecting = outcome == ContentRules.Outcome.PAUSE;
-if (inspecting) { exchange.patience().awaitResponseBody(); return false; }
-over = exchange.endedBy(outcome);
-return !over;
-}
+        ContentRules.Outcome outcome = ContentRules.onResponse(stream, mayWait);
+        inspecting = outcome == ContentRules.Outcome.PAUSE;
+        if (inspecting) {
+            exchange.patience().awaitResponseBody();
+            return false;
+        }
+        over = exchange.endedBy(outcome);
+        return !over;
+    }
 
     private Compliance compliance() {
         return stream.backendConfig().http().acceptInvalidResponse()
@@ -639,7 +652,8 @@ return !over;
         }
         ServerConnection server = exchange.server();
         ByteBuf rest = server.input();
-        if (isWaiting()) { pump();
+        if (isWaiting()) {
+            pump();
             exchange.client().flush();
             return;
         }

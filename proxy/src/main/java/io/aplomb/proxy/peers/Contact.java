@@ -93,6 +93,8 @@ final class Contact {
         return state == State.APART ? Math.max(0, callAtMs - nowMs) : 0;
     }
 
-/** How long until the next heartbeat, while there is a connection. */
-long beatsInMs(long nowMs) { return Math.max(0, spokeMs + HEARTBEAT_MS - nowMs); }
+    /** How long until the next heartbeat, while there is a connection. */
+    long beatsInMs(long nowMs) {
+        return Math.max(0, spokeMs + HEARTBEAT_MS - nowMs);
+    }
 }

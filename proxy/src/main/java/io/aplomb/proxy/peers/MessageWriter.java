@@ -50,11 +50,9 @@ final class MessageWriter {
         text(content, table.name());
         Varint.write(content, table.keyType());
         Varint.write(content, table.keyLength());
-        
         ByteBuf parameters = Unpooled.buffer();
         for (Column column : table.columns()) {
             int number = Columns.ORDER.indexOf(column.type());
-            
             if (column.type().isArray() || column.type().isRate()) {
                 Varint.write(parameters, number);
             }

@@ -69,7 +69,7 @@ final class PeerGroup implements PeerConnection.Host {
 
     private volatile List<PeerStatus> statuses = List.of();
     private volatile boolean complete;
-private volatile long resyncEndsMs;
+    private volatile long resyncEndsMs;
     private volatile TlsContexts tls = TlsContexts.NONE;
 
     PeerGroup(
@@ -88,7 +88,8 @@ private volatile long resyncEndsMs;
             if (!peer.name().equals(section.localPeer())) {
                 remotes.put(peer.name(), new Remote(peer, links(), nowMs()));
             }
-        } publish(nowMs());
+        }
+        publish(nowMs());
     }
 
     private List<TableLink> links() {
@@ -170,12 +171,16 @@ private volatile long resyncEndsMs;
     }
 
     /** How long a peer to learn from is still waited for. From any thread. */
-long resyncEndsInMs() { return resyncEndsMs - nowMs(); }
+    long resyncEndsInMs() {
+        return resyncEndsMs - nowMs();
+    }
 
-/** Of a peer with which nothing was exchanged yet. From any thread. */
-PeerStatus initialStatus(Peer peer) { return new Remote(peer, links(), 0).status(0); }
+    /** Of a peer with which nothing was exchanged yet. From any thread. */
+    PeerStatus initialStatus(Peer peer) {
+        return new Remote(peer, links(), 0).status(0);
+    }
 
-/** Somebody changed an entry. From any thread. */
+    /** Somebody changed an entry. From any thread. */
     private void changed() {
         if (gathering.compareAndSet(false, true)) {
             ScheduledFuture<?> _ =
@@ -199,10 +204,12 @@ PeerStatus initialStatus(Peer peer) { return new Remote(peer, links(), 0).status
             step(remote, remote.contact.due(nowMs), nowMs);
         }
         tell();
-        publish(nowMs); }
+        publish(nowMs);
+    }
 
-private void publish(long nowMs) {
-complete = resync.isComplete(); resyncEndsMs = resync.waitsUntilMs();
+    private void publish(long nowMs) {
+        complete = resync.isComplete();
+        resyncEndsMs = resync.waitsUntilMs();
         statuses = remotes.values().stream().map(remote -> remote.status(nowMs)).toList();
     }
 
@@ -398,8 +405,9 @@ complete = resync.isComplete(); resyncEndsMs = resync.waitsUntilMs();
             if (message == PeerMessage.Control.HEARTBEAT) {
                 remote.counts = remote.counts.heartbeatHeard();
             } else if (message instanceof PeerMessage.Control) {
-// The end of a lesson frees what was held for the other peers.
-changed(); }
+                // The end of a lesson frees what was held for the other peers.
+                changed();
+            }
         }
     }
 

@@ -65,9 +65,12 @@ final class PeerSession {
     }
 
     /** Gives all entries, each with the time it has left, to the process that follows this one. */
-void handOver() { teach(); tables.forEach(TableLink::skipNews); }
+    void handOver() {
+        teach();
+        tables.forEach(TableLink::skipNews);
+    }
 
-private void teach() {
+    private void teach() {
         tables.forEach(TableLink::beginLesson);
         teaching = Teaching.LESSON;
     }
@@ -116,7 +119,8 @@ private void teach() {
         heardOf = null;
         for (TableLink link : tables) {
             if (link.shape().name().equals(theirs.name()) && link.shape().hasKeysOf(theirs)) {
-                heardOf = new Heard(link, theirs); link.defined(theirs);
+                heardOf = new Heard(link, theirs);
+                link.defined(theirs);
                 // One number for each table, or a peer could fill the map.
                 theirTables.values().removeIf(former -> former.link() == link);
                 theirTables.put(theirs.id(), heardOf);

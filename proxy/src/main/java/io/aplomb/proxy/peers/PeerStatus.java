@@ -1,7 +1,7 @@
 package io.aplomb.proxy.peers;
 
-import io.aplomb.proxy.stick.StickTable;
 import io.aplomb.proxy.peers.Greeting.Status;
+import io.aplomb.proxy.stick.StickTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,8 @@ record PeerStatus(
         String address,
         @Nullable Status lastStatus,
         long greetedMs,
-        long callsInMs, long beatsInMs,
+        long callsInMs,
+        long beatsInMs,
         Counts counts,
         List<Table> tables) {
 
@@ -54,5 +55,12 @@ record PeerStatus(
     }
 
     /** How far a table is told and heard, in numbers of changes. */
-    record Table(StickTable table, int id, @Nullable TableShape theirs, long told, long acknowledged, long heard, long heardSaid) {}
+    record Table(
+            StickTable table,
+            int id,
+            @Nullable TableShape theirs,
+            long told,
+            long acknowledged,
+            long heard,
+            long heardSaid) {}
 }

@@ -33,7 +33,8 @@ final class Remote {
                 peer.endpoint().text(),
                 lastStatus,
                 greetedMs,
-                contact.callsInMs(nowMs), contact.beatsInMs(nowMs),
+                contact.callsInMs(nowMs),
+                contact.beatsInMs(nowMs),
                 counts,
                 tables.stream().map(TableLink::status).toList());
     }

@@ -18,7 +18,7 @@ final class Resync {
     private final Set<String> knowNoMore = new HashSet<>();
     private @Nullable String teacher;
     private boolean complete;
-private boolean overdue;
+    private boolean overdue;
     private long waitsUntilMs;
 
     Resync(long nowMs) {
@@ -37,11 +37,16 @@ private boolean overdue;
         return complete;
     }
 
-    /** Whether changes wait for the end of a lesson, so that a count which began at zero here does not replace
- * the true one elsewhere. A slow teacher holds them for {@link #PATIENCE_MS} at most. */
-boolean holdsNews() { return teacher != null && !overdue; }
+    /**
+     * Whether changes wait for the end of a lesson, so that a count which began at zero here does
+     * not replace the true one elsewhere. A slow teacher holds them for {@link #PATIENCE_MS} at
+     * most.
+     */
+    boolean holdsNews() {
+        return teacher != null && !overdue;
+    }
 
-/** True if this peer, which is connected, is to be asked now. */
+    /** True if this peer, which is connected, is to be asked now. */
     boolean asks(String peer) {
         if (complete || teacher != null || knowNoMore.contains(peer)) {
             return false;
@@ -74,9 +79,11 @@ boolean holdsNews() { return teacher != null && !overdue; }
     /** Lets time pass. */
     void tick(long nowMs) {
         overdue = nowMs >= waitsUntilMs;
-complete |= teacher == null && overdue;
+        complete |= teacher == null && overdue;
     }
 
-/** When somebody to ask is no longer waited for. */
-long waitsUntilMs() { return waitsUntilMs; }
+    /** When somebody to ask is no longer waited for. */
+    long waitsUntilMs() {
+        return waitsUntilMs;
+    }
 }

@@ -1,9 +1,9 @@
 package io.aplomb.proxy.peers;
 
-import io.aplomb.proxy.stick.StickTable.Origin;
 import io.aplomb.proxy.peers.PeerMessage.Acknowledgement;
 import io.aplomb.proxy.stick.EntryState;
 import io.aplomb.proxy.stick.StickTable;
+import io.aplomb.proxy.stick.StickTable.Origin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -31,7 +31,7 @@ final class TableLink {
     private long lessonEnd;
     private int heard;
     private int heardSaid;
-private @Nullable TableShape remoteShape;
+    private @Nullable TableShape remoteShape;
 
     TableLink(StickTable table, int id) {
         this.table = table;
@@ -61,17 +61,19 @@ private @Nullable TableShape remoteShape;
     }
 
     /** No change so far is news to the peer. */
-void skipNews() { told = table.latestChange(); }
+    void skipNews() {
+        told = table.latestChange();
+    }
 
-/** The peer has learnt all there was at the begin of the lesson. */
+    /** The peer has learnt all there was at the begin of the lesson. */
     void endLesson() {
         told = lessonEnd;
         acknowledged = lessonEnd;
     }
 
     /**
-     * Writes the next entries of a lesson, with the time they have left. Own changes that the peer was not
- * told yet go as changes, for they count even where it has the entry.
+     * Writes the next entries of a lesson, with the time they have left. Own changes that the peer
+     * was not told yet go as changes, for they count even where it has the entry.
      *
      * @return how many
      */
@@ -130,20 +132,29 @@ void skipNews() { told = table.latestChange(); }
     }
 
     /** The peer has said what its table is like. */
-void defined(TableShape theirs) { remoteShape = theirs; }
+    void defined(TableShape theirs) {
+        remoteShape = theirs;
+    }
 
-/** The peer told of an entry. */
-    void learn(String peer, PeerMessage.Update update, TableShape theirs, ServerNames names) throws PeerFault {
+    /** The peer told of an entry. */
+    void learn(String peer, PeerMessage.Update update, TableShape theirs, ServerNames names)
+            throws PeerFault {
         heard = update.number().orElse(heard + 1);
         // Only lessons say how much time an entry has left.
-Origin origin = new Origin(peer, update.expiresInMs().isPresent());
-table.learn(EntryCodec.read(update, shape, theirs, names), origin);
+        Origin origin = new Origin(peer, update.expiresInMs().isPresent());
+        table.learn(EntryCodec.read(update, shape, theirs, names), origin);
     }
 
     /** How it stands, for people. */
     PeerStatus.Table status() {
         return new PeerStatus.Table(
-                table, shape.id(), remoteShape, told, acknowledged, Integer.toUnsignedLong(heard), Integer.toUnsignedLong(heardSaid));
+                table,
+                shape.id(),
+                remoteShape,
+                told,
+                acknowledged,
+                Integer.toUnsignedLong(heard),
+                Integer.toUnsignedLong(heardSaid));
     }
 
     /** What to acknowledge, or null if nothing came since. */

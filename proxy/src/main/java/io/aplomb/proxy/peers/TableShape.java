@@ -1,7 +1,7 @@
 package io.aplomb.proxy.peers;
 
-import io.aplomb.proxy.stick.Columns;
 import io.aplomb.model.proxy.StickTableSpec;
+import io.aplomb.proxy.stick.Columns;
 import io.aplomb.proxy.stick.Columns.Column;
 import io.aplomb.proxy.stick.StickTable;
 import java.util.List;
@@ -65,9 +65,13 @@ record TableShape(
     }
 
     /** A bit for each type of data that it stores. */
-long dataTypes() { return columns.stream().mapToLong(column -> 1L << Columns.ORDER.indexOf(column.type())).reduce(0, (a, b) -> a | b); }
+    long dataTypes() {
+        return columns.stream()
+                .mapToLong(column -> 1L << Columns.ORDER.indexOf(column.type()))
+                .reduce(0, (a, b) -> a | b);
+    }
 
-boolean hasTextKeys() {
+    boolean hasTextKeys() {
         return keyType == STRING;
     }
 

@@ -139,7 +139,10 @@ public enum Column {
     H1_SPLICED_BYTES_OUT("MCP", Type.U64, "HTTP/1 bytes written by splicing"),
     HOLD_CUR("MGP", Type.U32, "Number of requests that wait for a server to come up (option hold)"),
     HOLD_TOT("MCP", Type.U64, "Total number of requests that waited for a server to come up"),
-    HOLD_FAIL("MCP", Type.U64, "Total number of requests that waited in vain or found no room to wait"),
+    HOLD_FAIL(
+            "MCP",
+            Type.U64,
+            "Total number of requests that waited in vain or found no room to wait"),
     EJECT_CUR("MGP", Type.U32, "Number of servers that are ejected as outliers"),
     EJECT_TOT("MCP", Type.U64, "Total number of ejections of outliers"),
     CIRCUIT_OPEN("MGP", Type.U32, "Whether the circuit breaker is open or half open"),
@@ -174,11 +177,12 @@ public enum Column {
     private final String tags;
     private final Type type;
     private final String word;
-private final String description;
+    private final String description;
 
     Column(String tags, Type type, String description) {
         this.tags = tags;
-        this.type = type; this.description = description;
+        this.type = type;
+        this.description = description;
         this.word = name().toLowerCase(Locale.ROOT);
     }
 
@@ -192,9 +196,11 @@ private final String description;
         return word;
     }
 
-    String description() { return description; }
+    String description() {
+        return description;
+    }
 
-Type type() {
+    Type type() {
         return type;
     }
 

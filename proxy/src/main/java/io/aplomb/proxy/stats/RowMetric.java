@@ -8,18 +8,8 @@ import java.util.Locale;
  * exporter; a metric's name in lower case follows {@code haproxy_frontend_} and so on.
  */
 enum RowMetric {
-    CURRENT_QUEUE(
-            Column.QCUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    MAX_QUEUE(
-            Column.QMAX,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+    CURRENT_QUEUE(Column.QCUR, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    MAX_QUEUE(Column.QMAX, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     CURRENT_SESSIONS(
             Column.SCUR,
             Kind.GAUGE,
@@ -83,36 +73,12 @@ enum RowMetric {
             RowKind.LISTENER,
             RowKind.BACKEND,
             RowKind.SERVER),
-    REQUEST_ERRORS_TOTAL(
-            Column.EREQ,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.LISTENER),
-    CONNECTION_ERRORS_TOTAL(
-            Column.ECON,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    RESPONSE_ERRORS_TOTAL(
-            Column.ERESP,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    RETRY_WARNINGS_TOTAL(
-            Column.WRETR,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+    REQUEST_ERRORS_TOTAL(Column.EREQ, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.LISTENER),
+    CONNECTION_ERRORS_TOTAL(Column.ECON, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    RESPONSE_ERRORS_TOTAL(Column.ERESP, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    RETRY_WARNINGS_TOTAL(Column.WRETR, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     REDISPATCH_WARNINGS_TOTAL(
-            Column.WREDIS,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.WREDIS, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     STATUS(
             Column.STATUS,
             Kind.GAUGE,
@@ -121,66 +87,19 @@ enum RowMetric {
             RowKind.LISTENER,
             RowKind.BACKEND,
             RowKind.SERVER),
-    WEIGHT(
-            Column.WEIGHT,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    ACTIVE_SERVERS(
-            Column.ACT,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    BACKUP_SERVERS(
-            Column.BCK,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    CHECK_FAILURES_TOTAL(
-            Column.CHKFAIL,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.SERVER),
-    CHECK_UP_DOWN_TOTAL(
-            Column.CHKDOWN,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+    WEIGHT(Column.WEIGHT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    ACTIVE_SERVERS(Column.ACT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND),
+    BACKUP_SERVERS(Column.BCK, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND),
+    CHECK_FAILURES_TOTAL(Column.CHKFAIL, Kind.COUNTER, Form.PLAIN, RowKind.SERVER),
+    CHECK_UP_DOWN_TOTAL(Column.CHKDOWN, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     CHECK_LAST_CHANGE_SECONDS(
-            Column.LASTCHG,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.LASTCHG, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     DOWNTIME_SECONDS_TOTAL(
-            Column.DOWNTIME,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    QUEUE_LIMIT(
-            Column.QLIMIT,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    CURRENT_THROTTLE(
-            Column.THROTTLE,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    LOADBALANCED_TOTAL(
-            Column.LBTOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    LIMIT_SESSION_RATE(
-            Column.RATE_LIM,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.FRONTEND),
+            Column.DOWNTIME, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    QUEUE_LIMIT(Column.QLIMIT, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    CURRENT_THROTTLE(Column.THROTTLE, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    LOADBALANCED_TOTAL(Column.LBTOT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    LIMIT_SESSION_RATE(Column.RATE_LIM, Kind.GAUGE, Form.PLAIN, RowKind.FRONTEND),
     MAX_SESSION_RATE(
             Column.RATE_MAX,
             Kind.GAUGE,
@@ -188,21 +107,9 @@ enum RowMetric {
             RowKind.FRONTEND,
             RowKind.BACKEND,
             RowKind.SERVER),
-    CHECK_STATUS(
-            Column.CHECK_STATUS,
-            Kind.GAUGE,
-            Form.STATES,
-            RowKind.SERVER),
-    CHECK_CODE(
-            Column.CHECK_CODE,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    CHECK_DURATION_SECONDS(
-            Column.CHECK_DURATION,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.SERVER),
+    CHECK_STATUS(Column.CHECK_STATUS, Kind.GAUGE, Form.STATES, RowKind.SERVER),
+    CHECK_CODE(Column.CHECK_CODE, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    CHECK_DURATION_SECONDS(Column.CHECK_DURATION, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.SERVER),
     HTTP_RESPONSES_TOTAL(
             Column.HRSP_1XX,
             Kind.COUNTER,
@@ -210,110 +117,35 @@ enum RowMetric {
             RowKind.FRONTEND,
             RowKind.BACKEND,
             RowKind.SERVER),
-    HTTP_REQUESTS_RATE_MAX(
-            Column.REQ_RATE_MAX,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.FRONTEND),
+    HTTP_REQUESTS_RATE_MAX(Column.REQ_RATE_MAX, Kind.GAUGE, Form.PLAIN, RowKind.FRONTEND),
     HTTP_REQUESTS_TOTAL(
-            Column.REQ_TOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
-    CLIENT_ABORTS_TOTAL(
-            Column.CLI_ABRT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    SERVER_ABORTS_TOTAL(
-            Column.SRV_ABRT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.REQ_TOT, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
+    CLIENT_ABORTS_TOTAL(Column.CLI_ABRT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    SERVER_ABORTS_TOTAL(Column.SRV_ABRT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     HTTP_COMP_BYTES_IN_TOTAL(
-            Column.COMP_IN,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
+            Column.COMP_IN, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
     HTTP_COMP_BYTES_OUT_TOTAL(
-            Column.COMP_OUT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
+            Column.COMP_OUT, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
     HTTP_COMP_BYTES_BYPASSED_TOTAL(
-            Column.COMP_BYP,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
+            Column.COMP_BYP, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
     HTTP_COMP_RESPONSES_TOTAL(
-            Column.COMP_RSP,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
-    LAST_SESSION_SECONDS(
-            Column.LASTSESS,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.COMP_RSP, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
+    LAST_SESSION_SECONDS(Column.LASTSESS, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     QUEUE_TIME_AVERAGE_SECONDS(
-            Column.QTIME,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.QTIME, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     CONNECT_TIME_AVERAGE_SECONDS(
-            Column.CTIME,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.CTIME, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     RESPONSE_TIME_AVERAGE_SECONDS(
-            Column.RTIME,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.RTIME, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     TOTAL_TIME_AVERAGE_SECONDS(
-            Column.TTIME,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    CONNECTIONS_RATE_MAX(
-            Column.CONN_RATE_MAX,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.FRONTEND),
-    CONNECTIONS_TOTAL(
-            Column.CONN_TOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND),
-    INTERCEPTED_REQUESTS_TOTAL(
-            Column.INTERCEPTED,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND),
+            Column.TTIME, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
+    CONNECTIONS_RATE_MAX(Column.CONN_RATE_MAX, Kind.GAUGE, Form.PLAIN, RowKind.FRONTEND),
+    CONNECTIONS_TOTAL(Column.CONN_TOT, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND),
+    INTERCEPTED_REQUESTS_TOTAL(Column.INTERCEPTED, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND),
     DENIED_CONNECTIONS_TOTAL(
-            Column.DCON,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.LISTENER),
+            Column.DCON, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.LISTENER),
     DENIED_SESSIONS_TOTAL(
-            Column.DSES,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.LISTENER),
+            Column.DSES, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.LISTENER),
     FAILED_HEADER_REWRITING_TOTAL(
             Column.WREW,
             Kind.COUNTER,
@@ -323,130 +155,36 @@ enum RowMetric {
             RowKind.BACKEND,
             RowKind.SERVER),
     CONNECTION_ATTEMPTS_TOTAL(
-            Column.CONNECT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.CONNECT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     CONNECTION_REUSES_TOTAL(
-            Column.REUSE,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.REUSE, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
     HTTP_CACHE_LOOKUPS_TOTAL(
-            Column.CACHE_LOOKUPS,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
+            Column.CACHE_LOOKUPS, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
     HTTP_CACHE_HITS_TOTAL(
-            Column.CACHE_HITS,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.FRONTEND,
-            RowKind.BACKEND),
-    IDLE_CONNECTIONS_CURRENT(
-            Column.SRV_ICUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    IDLE_CONNECTIONS_LIMIT(
-            Column.SRC_ILIM,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
+            Column.CACHE_HITS, Kind.COUNTER, Form.PLAIN, RowKind.FRONTEND, RowKind.BACKEND),
+    IDLE_CONNECTIONS_CURRENT(Column.SRV_ICUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    IDLE_CONNECTIONS_LIMIT(Column.SRC_ILIM, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
     MAX_QUEUE_TIME_SECONDS(
-            Column.QTIME_MAX,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.QTIME_MAX, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     MAX_CONNECT_TIME_SECONDS(
-            Column.CTIME_MAX,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.CTIME_MAX, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     MAX_RESPONSE_TIME_SECONDS(
-            Column.RTIME_MAX,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
+            Column.RTIME_MAX, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
     MAX_TOTAL_TIME_SECONDS(
-            Column.TTIME_MAX,
-            Kind.GAUGE,
-            Form.SECONDS_OF_MS,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    HELD_REQUESTS(
-            Column.HOLD_CUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    HELD_REQUESTS_TOTAL(
-            Column.HOLD_TOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    HELD_REQUESTS_FAILED_TOTAL(
-            Column.HOLD_FAIL,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    EJECTED(
-            Column.EJECT_CUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    EJECTIONS_TOTAL(
-            Column.EJECT_TOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER),
-    CIRCUIT_OPEN(
-            Column.CIRCUIT_OPEN,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    CIRCUIT_TRIPS_TOTAL(
-            Column.CIRCUIT_TRIPS,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    CIRCUIT_DENIED_TOTAL(
-            Column.CIRCUIT_DENIED,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    RETRIES_DENIED_TOTAL(
-            Column.RETRY_DENIED,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    MIRROR_REQUESTS_TOTAL(
-            Column.MIRROR_TOT,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    MIRROR_DROPPED_TOTAL(
-            Column.MIRROR_DROP,
-            Kind.COUNTER,
-            Form.PLAIN,
-            RowKind.BACKEND),
-    BALANCE_TIME_MICROSECONDS(
-            Column.LB_TIME,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    REPORTED_LOAD_PERCENT(
-            Column.LB_LOAD,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
+            Column.TTIME_MAX, Kind.GAUGE, Form.SECONDS_OF_MS, RowKind.BACKEND, RowKind.SERVER),
+    HELD_REQUESTS(Column.HOLD_CUR, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND),
+    HELD_REQUESTS_TOTAL(Column.HOLD_TOT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    HELD_REQUESTS_FAILED_TOTAL(Column.HOLD_FAIL, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    EJECTED(Column.EJECT_CUR, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    EJECTIONS_TOTAL(Column.EJECT_TOT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    CIRCUIT_OPEN(Column.CIRCUIT_OPEN, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND),
+    CIRCUIT_TRIPS_TOTAL(Column.CIRCUIT_TRIPS, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    CIRCUIT_DENIED_TOTAL(Column.CIRCUIT_DENIED, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    RETRIES_DENIED_TOTAL(Column.RETRY_DENIED, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    MIRROR_REQUESTS_TOTAL(Column.MIRROR_TOT, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    MIRROR_DROPPED_TOTAL(Column.MIRROR_DROP, Kind.COUNTER, Form.PLAIN, RowKind.BACKEND),
+    BALANCE_TIME_MICROSECONDS(Column.LB_TIME, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    REPORTED_LOAD_PERCENT(Column.LB_LOAD, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
     INTERNAL_ERRORS_TOTAL(
             Column.EINT,
             Kind.COUNTER,
@@ -455,32 +193,11 @@ enum RowMetric {
             RowKind.LISTENER,
             RowKind.BACKEND,
             RowKind.SERVER),
-    UNSAFE_IDLE_CONNECTIONS_CURRENT(
-            Column.IDLE_CONN_CUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    SAFE_IDLE_CONNECTIONS_CURRENT(
-            Column.SAFE_CONN_CUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    USED_CONNECTIONS_CURRENT(
-            Column.USED_CONN_CUR,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    NEED_CONNECTIONS_CURRENT(
-            Column.NEED_CONN_EST,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.SERVER),
-    UWEIGHT(
-            Column.UWEIGHT,
-            Kind.GAUGE,
-            Form.PLAIN,
-            RowKind.BACKEND,
-            RowKind.SERVER);
+    UNSAFE_IDLE_CONNECTIONS_CURRENT(Column.IDLE_CONN_CUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    SAFE_IDLE_CONNECTIONS_CURRENT(Column.SAFE_CONN_CUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    USED_CONNECTIONS_CURRENT(Column.USED_CONN_CUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    NEED_CONNECTIONS_CURRENT(Column.NEED_CONN_EST, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
+    UWEIGHT(Column.UWEIGHT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER);
 
     /** The type Prometheus is told. */
     enum Kind {
@@ -506,14 +223,12 @@ enum RowMetric {
     private final Column column;
     private final Kind kind;
     private final Form form;
-    
     private final List<RowKind> rows;
 
     RowMetric(Column column, Kind kind, Form form, RowKind... rows) {
         this.column = column;
         this.kind = kind;
         this.form = form;
-        
         this.rows = List.of(rows);
     }
 
@@ -531,11 +246,11 @@ enum RowMetric {
 
     String description() {
         return switch (form) {
-case PLAIN -> column.description();
-case SECONDS_OF_MS -> column.description().replace("Milliseconds", "Seconds");
-case STATES -> column.description() + ": 1 for the present one";
-case CODES -> "Responses by class of status";
-};
+            case PLAIN -> column.description();
+            case SECONDS_OF_MS -> column.description().replace("Milliseconds", "Seconds");
+            case STATES -> column.description() + ": 1 for the present one";
+            case CODES -> "Responses by class of status";
+        };
     }
 
     /** Whether rows of that kind have this metric. */

@@ -41,10 +41,11 @@ public final class StatsText {
         return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 
-    /** A line for each value: {@code F.2.0.0.pxname.1:KNS:str:web}.
- *
- * @param described with what each value means
- */
+    /**
+     * A line for each value: {@code F.2.0.0.pxname.1:KNS:str:web}.
+     *
+     * @param described with what each value means
+     */
     public static String typed(StatsSnapshot snapshot, StatsFilter filter, boolean described) {
         StringBuilder out = new StringBuilder();
         rows(snapshot, filter).forEach(row -> typed(row, described, out));
@@ -59,8 +60,10 @@ public final class StatsText {
                 out.append('.').append(column.word()).append(".1:");
                 out.append(column.tags(row.kind())).append(':').append(column.type().word());
                 out.append(':').append(row.text(column));
-if (described) { out.append(":\"").append(column.description()).append('"'); }
-out.append('\n');
+                if (described) {
+                    out.append(":\"").append(column.description()).append('"');
+                }
+                out.append('\n');
             }
         }
     }

@@ -70,7 +70,9 @@ final class ChangeOrder {
                 break;
             }
             found.add(each.getValue());
-if (each.getKey() > 0) { each.getValue().announcedBy(""); }
+            if (each.getKey() > 0) {
+                each.getValue().announcedBy("");
+            }
             latestTold = Math.max(latestTold, each.getKey());
         }
         return found;

@@ -68,11 +68,15 @@ final class StickEntry implements TableEntry {
     }
 
     /** The peer that last told the others of a change: empty for this machine, null for none. */
-@Nullable String announcer() { return announcer; }
+    @Nullable String announcer() {
+        return announcer;
+    }
 
-void announcedBy(String peer) { announcer = peer; }
+    void announcedBy(String peer) {
+        announcer = peer;
+    }
 
-@Nullable String serverName() {
+    @Nullable String serverName() {
         return serverName;
     }
 

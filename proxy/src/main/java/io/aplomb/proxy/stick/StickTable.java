@@ -299,27 +299,35 @@ public final class StickTable implements TrackingTable {
                 entry.changeNumber(), entry.key(), expiresInMs(entry, nowMs), entry.state(nowMs));
     }
 
-    /** How an entry of another machine comes here.
- *
- * @param snapshot as part of all that the peer has, which may lack changes that are on their way; else as a change of its own, which it tells all others too
- */
-public record Origin(String peer, boolean snapshot) {
-private static final Origin FORMER_TABLE = new Origin("", true);
+    /**
+     * How an entry of another machine comes here.
+     *
+     * @param snapshot as part of all that the peer has, which may lack changes that are on their
+     *     way; else as a change of its own, which it tells all others too
+     */
+    public record Origin(String peer, boolean snapshot) {
+        private static final Origin FORMER_TABLE = new Origin("", true);
 
-private boolean replaces(StickEntry entry) { return !snapshot || entry.announcer() == null || peer.equals(entry.announcer()); }
-}
+        private boolean replaces(StickEntry entry) {
+            return !snapshot || entry.announcer() == null || peer.equals(entry.announcer());
+        }
+    }
 
-/**
-     * Takes over an entry of another machine; nothing if the table is full. A snapshot does not replace
- * what somebody else has announced: nobody would repeat the change that it undoes.
- *
+    /**
+     * Takes over an entry of another machine; nothing if the table is full. A snapshot does not
+     * replace what somebody else has announced: nobody would repeat the change that it undoes.
+     *
      * <p>What is learnt may expire before entries that stand in front of it. It is then not found
      * any more, and makes room when its turn comes.
      */
     public void learn(EntryState state, Origin origin) {
-locked(nowMs -> { StickEntry entry = findOrMake(state.key(), nowMs);
-if (entry != null && origin.replaces(entry)) {
-if (!origin.snapshot()) { entry.announcedBy(origin.peer()); }
+        locked(
+                nowMs -> {
+                    StickEntry entry = findOrMake(state.key(), nowMs);
+                    if (entry != null && origin.replaces(entry)) {
+                        if (!origin.snapshot()) {
+                            entry.announcedBy(origin.peer());
+                        }
                         state.data().forEach((type, value) -> entry.restore(type, value, nowMs));
                         place(entry);
                         long leftMs = Math.min(spec.expireMs(), state.expiresInMs());

@@ -92,8 +92,10 @@ class StatsTextTest {
 
     @Test
     void typed_value_hasPlaceTagsAndType() {
-        assertThat(StatsText.typed(snapshot, StatsFilter.ALL, true).lines()).allMatch(line -> line.matches(".*:\"[^\"]+\"")).anyMatch(line -> line.matches(".*scur.1:MGP:u32:\\d+:\"Sessions open now\""));
-assertThat(StatsText.typed(snapshot, StatsFilter.ALL, false).lines())
+        assertThat(StatsText.typed(snapshot, StatsFilter.ALL, true).lines())
+                .allMatch(line -> line.matches(".*:\"[^\"]+\""))
+                .anyMatch(line -> line.matches(".*scur.1:MGP:u32:\\d+:\"Sessions open now\""));
+        assertThat(StatsText.typed(snapshot, StatsFilter.ALL, false).lines())
                 .contains(
                         "F.1.0.0.pxname.1:KNS:str:web",
                         "F.1.0.103.ssl_sess.1:MCP:u64:0",

@@ -84,9 +84,15 @@ public final class ConditionParser {
             }
             if (group.isEmpty() && good) {
                 Word last = words.getLast();
-                if (groups.isEmpty()) { out.error(last.position(), last.text().length(), "an ACL is expected after it"); return null; }
-out.warning(last.position(), last.text().length(), "no ACL follows it: it is ignored");
-} else { groups.add(group); }
+                if (groups.isEmpty()) {
+                    out.error(last.position(), last.text().length(), "an ACL is expected after it");
+                    return null;
+                }
+                out.warning(
+                        last.position(), last.text().length(), "no ACL follows it: it is ignored");
+            } else {
+                groups.add(group);
+            }
             String text = words.stream().map(Word::text).collect(Collectors.joining(" "));
             return good ? new Disjunction(groups, unless, text) : null;
         }

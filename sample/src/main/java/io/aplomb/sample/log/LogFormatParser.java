@@ -106,7 +106,8 @@ public final class LogFormatParser {
                 return null;
             }
             LogFlags flags = defaults;
-            for (String flag : text.substring(at + 1, end).split("[, ]")) { if (!flag.matches("([+-]?[QXEM])?")) {
+            for (String flag : text.substring(at + 1, end).split("[, ]")) {
+                if (!flag.matches("([+-]?[QXEM])?")) {
                     refuse(
                             at,
                             end - at + 1,

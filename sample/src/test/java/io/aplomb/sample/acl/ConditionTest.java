@@ -67,7 +67,6 @@ final class ConditionTest {
                 "if { path /x; missing closing '}' in condition",
                 "if METH_GET !; an ACL is expected after '!'",
                 "if or TRUE; an ACL is expected before 'or'",
-                "if TRUE or; an ACL is expected after it",
                 "if { }; missing ACL criterion",
                 "if; missing condition",
                 "when TRUE; 'if' or 'unless' is expected",

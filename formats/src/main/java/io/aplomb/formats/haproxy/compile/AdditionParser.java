@@ -188,8 +188,9 @@ final class AdditionParser implements RuntimeParser {
             if (!load.diagnostics().isEmpty()) {
                 throw new RefusedChangeException(told(load.diagnostics().all().getFirst()));
             }
-            return variable; } catch (Refusal refusal) {
-throw new RefusedChangeException(errors(load, refusal).stripTrailing(), refusal);
+            return variable;
+        } catch (Refusal refusal) {
+            throw new RefusedChangeException(errors(load, refusal).stripTrailing(), refusal);
         }
     }
 

@@ -94,14 +94,18 @@ final class BackendDirectives {
 
     private void server(Line line, ProxyDraft proxy) throws Refusal {
         ServerDraft server = readServer(line, proxy.backend.defaultServer);
-List<ServerDraft> servers = proxy.backend.servers;
-// HAProxy lets an id tell namesakes apart. Here reloads and commands go by the name.
-if (servers.stream().anyMatch(other -> other.idForced && other.name.equals(server.name))) {
-String name = server.name + "-" + (server.idForced ? server.id : servers.size() + 1);
-line.warning(line.words().get(1), "server '%s' is there twice: this one is called '%s'".formatted(server.name, name), "give it another name");
-server.name = name;
-}
-servers.add(server);
+        List<ServerDraft> servers = proxy.backend.servers;
+        // HAProxy lets an id tell namesakes apart. Here reloads and commands go by the name.
+        if (servers.stream().anyMatch(other -> other.idForced && other.name.equals(server.name))) {
+            String name = server.name + "-" + (server.idForced ? server.id : servers.size() + 1);
+            line.warning(
+                    line.words().get(1),
+                    "server '%s' is there twice: this one is called '%s'"
+                            .formatted(server.name, name),
+                    "give it another name");
+            server.name = name;
+        }
+        servers.add(server);
     }
 
     /** Name, address and parameters. */
@@ -159,8 +163,9 @@ servers.add(server);
             server.usesClientPort = model.usesClientPort;
             server.portOffset = model.portOffset;
             proxy.backend.servers.add(server);
-// An id is that of the first server alone.
-model.id = 0; model.idForced = false;
+            // An id is that of the first server alone.
+            model.id = 0;
+            model.idForced = false;
         }
     }
 

@@ -58,7 +58,7 @@ final class BalanceDirectives {
                 (line, proxy) -> {
                     proxy.backend.balance = balance(line);
                     proxy.backend.balanceGiven = true;
-                    line.end();
+                    line.ignoreRest();
                 });
         registry.on("hash-type", BalanceDirectives::hashType);
         registry.on("hash-balance-factor", BalanceDirectives::balanceFactor);

@@ -62,7 +62,8 @@ final class CompressionDirectives {
         } while (line.hasNext());
     }
 
-    private static void offload(Line line, ProxyDraft proxy) { line.ignoreRest();
+    private static void offload(Line line, ProxyDraft proxy) {
+        line.ignoreRest();
         if (proxy.isDefaults()) {
             line.warning(
                     line.keyword(),

@@ -121,15 +121,22 @@ final class HttpMessageActions {
     static String name(Line line) throws Refusal {
         Word word = line.take("a header name");
         String name = word.text().replaceFirst("(?<=.):$", "");
-if (!word.is(name)) { line.warning(word, "the header is taken to be '%s'".formatted(name), "leave out the colon"); }
-for (char c : name.toCharArray()) {
+        if (!word.is(name)) {
+            line.warning(
+                    word, "the header is taken to be '%s'".formatted(name), "leave out the colon");
+        }
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
             // RFC 9110 5.6.2: a token.
             boolean token = c > ' ' && c < 127 && "()<>@,;:\\\"/[]?={}".indexOf(c) < 0;
             if (!token) {
                 throw line.error(
                         word,
                         "'%s' cannot be the name of a header".formatted(word.text()),
-                        "use a plain name"); } } return name;
+                        "use a plain name");
+            }
+        }
+        return name;
     }
 
     private LogFormat format(Line line, RuleSite site, String expected) throws Refusal {

@@ -1,7 +1,5 @@
 package io.aplomb.formats.haproxy.compile;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import io.aplomb.base.Diagnostic;
 import io.aplomb.base.Diagnostics;
 import io.aplomb.base.SourcePosition;
@@ -16,6 +14,8 @@ import io.aplomb.formats.text.Word;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,12 +25,12 @@ import java.util.stream.Collectors;
 final class Line {
 
     /** A number with a tail that HAProxy does not read: {@code 10k}, {@code 5%}, {@code 1,000}. */
-private static final Pattern NUMBER_AND_TAIL = Pattern.compile("(\\d+)(?:[kKs%;]|,[\\d,]*)");
+    private static final Pattern NUMBER_AND_TAIL = Pattern.compile("(\\d+)(?:[kKs%;]|,[\\d,]*)");
 
-/** The same for a time: {@code 30sec}, {@code 1m30s}. */
-private static final Pattern TIME_AND_TAIL = Pattern.compile("(\\d+(?>us|ms|[smhd])).+");
+    /** The same for a time: {@code 30sec}, {@code 1m30s}. */
+    private static final Pattern TIME_AND_TAIL = Pattern.compile("(\\d+(?>us|ms|[smhd])).+");
 
-private final List<Word> words;
+    private final List<Word> words;
     private final Modifier modifier;
     private final Diagnostics diagnostics;
     private int next;
@@ -163,21 +163,29 @@ private final List<Word> words;
     }
 
     /** Passes over further words, where HAProxy does so. */
-void ignoreRest() {
-if (hasNext()) {
-Word extra = rest().getFirst();
-warning(extra, "the line is ignored from '%s' on".formatted(extra.text()), "remove it, or put a value with blanks in quotes");
-}
-}
+    void ignoreRest() {
+        if (hasNext()) {
+            Word extra = rest().getFirst();
+            warning(
+                    extra,
+                    "the line is ignored from '%s' on".formatted(extra.text()),
+                    "remove it, or put a value with blanks in quotes");
+        }
+    }
 
-private Word withoutTail(Word word, Pattern valueAndTail) {
-Matcher parts = valueAndTail.matcher(word.text());
-if (!parts.matches()) { return word; }
-warning(word, "'%s' is read as '%s', as HAProxy does".formatted(word.text(), parts.group(1)), "write that, if it is what you mean");
-return new Word(parts.group(1), false, word.position(), word.width());
-}
+    private Word withoutTail(Word word, Pattern valueAndTail) {
+        Matcher parts = valueAndTail.matcher(word.text());
+        if (!parts.matches()) {
+            return word;
+        }
+        warning(
+                word,
+                "'%s' is read as '%s', as HAProxy does".formatted(word.text(), parts.group(1)),
+                "write that, if it is what you mean");
+        return new Word(parts.group(1), false, word.position(), word.width());
+    }
 
-/** One of these words, which must be there. */
+    /** One of these words, which must be there. */
     String oneOf(String what, Collection<String> choices) throws Refusal {
         Word word = take(what + " (" + String.join(", ", choices) + ")");
         if (!choices.contains(word.text())) {
@@ -187,7 +195,8 @@ return new Word(parts.group(1), false, word.position(), word.width());
     }
 
     /** The next word as a number within both limits. */
-    int integer(String expected, int least, int most) throws Refusal { Word word = withoutTail(take(expected), NUMBER_AND_TAIL);
+    int integer(String expected, int least, int most) throws Refusal {
+        Word word = withoutTail(take(expected), NUMBER_AND_TAIL);
         return value(word, text -> (int) SizeValue.parseInteger(text, least, most));
     }
 
@@ -212,7 +221,8 @@ return new Word(parts.group(1), false, word.position(), word.width());
 
     /** The next word as a time; a bare number is seconds. */
     long timeInSecondsMs(String expected) throws Refusal {
-        return value(withoutTail(take(expected), TIME_AND_TAIL), text -> TimeValue.parseMs(text, "s"));
+        return value(
+                withoutTail(take(expected), TIME_AND_TAIL), text -> TimeValue.parseMs(text, "s"));
     }
 
     /** The next word as a size or count with k, m or g. */

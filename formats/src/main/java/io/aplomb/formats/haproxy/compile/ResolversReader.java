@@ -29,7 +29,7 @@ final class ResolversReader {
 
     private static final int MOST_PAYLOAD = 65_535;
     private static final int MOST_TRIES = 1_000;
-private static final long DEFAULT_PERIOD_MS = 1_000;
+    private static final long DEFAULT_PERIOD_MS = 1_000;
 
     private final Load load;
     private final Directives directives;
@@ -82,7 +82,11 @@ private static final long DEFAULT_PERIOD_MS = 1_000;
     private static long period(Line line) throws Refusal {
         long periodMs = line.timeMs("a time");
         if (periodMs == 0) {
-            line.warning(line.last(), "name servers are not asked without a pause: 1s is used", "write: 1s"); return DEFAULT_PERIOD_MS;
+            line.warning(
+                    line.last(),
+                    "name servers are not asked without a pause: 1s is used",
+                    "write: 1s");
+            return DEFAULT_PERIOD_MS;
         }
         return periodMs;
     }

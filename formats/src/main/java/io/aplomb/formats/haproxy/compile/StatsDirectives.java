@@ -48,7 +48,8 @@ final class StatsDirectives {
         registry.on(
                 "stats " + word,
                 (line, proxy) -> {
-                    handler.read(line, proxy.stats); line.ignoreRest();
+                    handler.read(line, proxy.stats);
+                    line.ignoreRest();
                     proxy.stats.turnOn(line.keyword());
                 });
     }

@@ -182,7 +182,7 @@ final class StickDirectives {
             int open = item.indexOf('(');
             String name = open < 0 ? item : item.substring(0, open);
             // Older versions call it server_name.
-TableDataType type = TableDataType.of(name.equals("server_name") ? "server_key" : name);
+            TableDataType type = TableDataType.of(name.equals("server_name") ? "server_key" : name);
             if (type == null || (open >= 0 && !item.endsWith(")"))) {
                 throw line.unknown(
                         word,
@@ -230,7 +230,9 @@ TableDataType type = TableDataType.of(name.equals("server_name") ? "server_key" 
                 start = i + 1;
             }
         }
-        if (start < text.length()) { items.add(text.substring(start)); }
+        if (start < text.length()) {
+            items.add(text.substring(start));
+        }
         return items;
     }
 }

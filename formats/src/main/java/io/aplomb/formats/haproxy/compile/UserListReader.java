@@ -87,14 +87,18 @@ final class UserListReader {
             }
         }
         if (draft.users.putIfAbsent(user.name, user) != null) {
-            line.warning(name, "user '%s' is there twice: the first line counts".formatted(user.name));
+            line.warning(
+                    name, "user '%s' is there twice: the first line counts".formatted(user.name));
         }
     }
 
     private static void group(Line line, Draft draft) throws Refusal {
         Word name = line.take("a group name");
         if (!draft.groups.add(name.text())) {
-            line.warning(name, "group '%s' is there twice: the first line counts".formatted(name.text())); line.rest();
+            line.warning(
+                    name,
+                    "group '%s' is there twice: the first line counts".formatted(name.text()));
+            line.rest();
         }
         if (line.takeIf("users")) {
             draft.members.put(name.text(), Set.of(line.text("users").split(",")));
