@@ -24,7 +24,9 @@ public final class Main {
 
     /** Runs the command that the words name and ends the process with its exit code. */
     public static void main(String[] words) {
-        if (words.length == 0 || !words[0].equals(CommandLineProgram.PROXY)) {
+        if (words.length > 0 && words[0].equals(CommandLineProgram.PROXY)) {
+            ProcessSignals.dieOfInterrupt();
+        } else {
             ProcessName.take();
         }
         Tether.watch(System.getenv());

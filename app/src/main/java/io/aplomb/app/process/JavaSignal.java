@@ -7,6 +7,8 @@ import java.lang.reflect.Proxy;
  * by reflection: named directly, the compiler warns at every line and cannot be asked not to.
  */
 final class JavaSignal {
+    private static final String HANDLER = "sun.misc.SignalHandler";
+
     private JavaSignal() {}
 
     /**
@@ -16,8 +18,7 @@ final class JavaSignal {
      */
     static void handle(String name, Runnable action) {
         try {
-            Class<?> signal = Class.forName("sun.misc.Signal");
-            Class<?> handler = Class.forName("sun.misc.SignalHandler");
+            Class<?> handler = Class.forName(HANDLER);
             Object listener =
                     Proxy.newProxyInstance(
                             JavaSignal.class.getClassLoader(),
@@ -29,11 +30,28 @@ final class JavaSignal {
                                 }
                                 return method.invoke(action, arguments);
                             });
-            Object number = signal.getConstructor(String.class).newInstance(name);
-            var _ = signal.getMethod("handle", signal, handler).invoke(null, number, listener);
+            set(name, listener);
         } catch (ReflectiveOperationException missing) {
-            throw new IllegalStateException(
-                    "this Java machine lets no program handle SIG" + name, missing);
+            throw unsupported(name, missing);
         }
+    }
+
+    /** Takes the Java machine's handler away. A signal that is ignored stays so. */
+    static void leaveToKernel(String name) {
+        try {
+            set(name, Class.forName(HANDLER).getField("SIG_DFL").get(null));
+        } catch (ReflectiveOperationException missing) {
+            throw unsupported(name, missing);
+        }
+    }
+
+    private static void set(String name, Object listener) throws ReflectiveOperationException {
+        Class<?> signal = Class.forName("sun.misc.Signal");
+        Object number = signal.getConstructor(String.class).newInstance(name);
+        var _ = signal.getMethod("handle", signal, Class.forName(HANDLER)).invoke(null, number, listener);
+    }
+
+    private static IllegalStateException unsupported(String name, Exception cause) {
+        return new IllegalStateException("this Java machine lets no program handle SIG" + name, cause);
     }
 }

@@ -73,6 +73,14 @@ public final class ProcessSignals {
     }
 
     /**
+     * Until signals are taken over, SIGINT kills, as it does HAProxy. The Java machine would exit
+     * with 130, which a caller takes for a failure.
+     */
+    public static void dieOfInterrupt() {
+        JavaSignal.leaveToKernel("INT");
+    }
+
+    /**
      * Takes the signals of this process over, also those it was started to ignore, with the meaning
      * they have for HAProxy.
      */
