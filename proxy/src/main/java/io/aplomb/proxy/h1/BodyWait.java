@@ -7,9 +7,11 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
+import io.aplomb.http.HtxSizes;
 import io.aplomb.model.proxy.Balance;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.stream.StreamFigures;
 import io.aplomb.sample.facts.CopiedPayload;
 import io.aplomb.sample.facts.Payload;
 import io.netty.buffer.ByteBuf;
@@ -24,6 +26,7 @@ final class BodyWait {
 
     private static final byte[] CONTINUE =
             "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
+    private static final int CONTINUE_COUNTED_BYTES = HtxSizes.ofResponseHeads(new String(CONTINUE, StandardCharsets.US_ASCII));
 
     private final int limitBytes;
     private long atLeastBytes;
@@ -54,10 +57,11 @@ final class BodyWait {
      * Has the client go on: one that waits for leave to send its body gets it from the proxy, and
      * the server is not asked (RFC 9110 section 10.1.1).
      */
-    void begin(ClientConnection client, HttpHead request, long wantedBytes) {
+    void begin(ClientConnection client, HttpHead request, StreamFigures figures, long wantedBytes) {
         atLeastBytes = wantedBytes;
         boolean asks = request.expectsContinue() && Framing.ofRequest(request) != BodyKind.NONE;
         if (asks && request.remove(FieldName.EXPECT) > 0) {
+            figures.count(CONTINUE_COUNTED_BYTES);
             client.write(Unpooled.wrappedBuffer(CONTINUE));
             client.flush();
         }

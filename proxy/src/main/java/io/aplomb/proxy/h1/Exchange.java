@@ -239,7 +239,7 @@ final class Exchange implements Dispatch.Owner {
     }
 
     private void waitForBody(long timeMs, long atLeastBytes) {
-        bodyWait.begin(client, request(), atLeastBytes);
+        bodyWait.begin(client, request(), stream.figures(), atLeastBytes);
         if (bodyWait.isEnough(client, upload, request(), atLeastBytes)) {
             continueWithBody();
             return;
