@@ -163,7 +163,9 @@ class LauncherTest {
     @Test
     void cache_isTrainedOnRequestsThatWereAnswered() {
         Path target = Launcher.built().resolveSibling("app/target");
-        assertThat(target.resolve("training/log")).content().contains("client/front succeeded", "TLSv1.3");
+        assertThat(target.resolve("training/log"))
+                .content()
+                .contains("client/front succeeded", "TLSv1.3");
         assertThat(target.resolve("aplomb.aot")).isNotEmptyFile();
     }
 
@@ -199,7 +201,10 @@ class LauncherTest {
         try (var writer = Files.newBufferedWriter(configuration)) {
             // It reads, and so does not listen yet.
             assertThat(name).content().isNotEqualTo("haproxy\n");
-            assertThat(name.resolveSibling("status")).content().as("SIGINT, the second bit, is not caught yet").containsPattern("SigCgt:.*[014589cd]\n");
+            assertThat(name.resolveSibling("status"))
+                    .content()
+                    .as("SIGINT, the second bit, is not caught yet")
+                    .containsPattern("SigCgt:.*[014589cd]\n");
             writer.write(
                     "defaults\n  timeout client 1s\nfrontend f\n  bind unix@%s\n"
                             .formatted(listener));

@@ -72,9 +72,9 @@ class TlsClosureTest {
                 client.shutdownOutput();
             } else {
                 plain.finishSending();
-                Patience.pause(100); // the proxy reads no more: only a write meets the reset
-                plain.reset();
             }
+            Patience.pause(100); // the proxy reads no more: only a write meets the reset
+            plain.reset();
             assertThatThrownBy(() -> pour(server)).isInstanceOf(UncheckedIOException.class);
         }
     }

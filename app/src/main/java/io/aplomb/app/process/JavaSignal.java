@@ -48,10 +48,13 @@ final class JavaSignal {
     private static void set(String name, Object listener) throws ReflectiveOperationException {
         Class<?> signal = Class.forName("sun.misc.Signal");
         Object number = signal.getConstructor(String.class).newInstance(name);
-        var _ = signal.getMethod("handle", signal, Class.forName(HANDLER)).invoke(null, number, listener);
+        var _ =
+                signal.getMethod("handle", signal, Class.forName(HANDLER))
+                        .invoke(null, number, listener);
     }
 
     private static IllegalStateException unsupported(String name, Exception cause) {
-        return new IllegalStateException("this Java machine lets no program handle SIG" + name, cause);
+        return new IllegalStateException(
+                "this Java machine lets no program handle SIG" + name, cause);
     }
 }

@@ -26,7 +26,8 @@ final class BodyWait {
 
     private static final byte[] CONTINUE =
             "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1);
-    private static final int CONTINUE_COUNTED_BYTES = HtxSizes.ofResponseHeads(new String(CONTINUE, StandardCharsets.US_ASCII));
+    private static final int CONTINUE_COUNTED_BYTES =
+            HtxSizes.ofResponseHeads(new String(CONTINUE, StandardCharsets.US_ASCII));
 
     private final int limitBytes;
     private long atLeastBytes;

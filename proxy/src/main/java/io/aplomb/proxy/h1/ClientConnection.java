@@ -28,6 +28,7 @@ import io.aplomb.proxy.session.ProxyHeader;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.session.SessionView;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.tls.HalfClose;
 import io.aplomb.sample.facts.TlsFacts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -660,7 +661,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private static void shutdownOutput(Channel channel) {
         if (channel instanceof DuplexChannel duplex) {
             if (duplex.isActive()) {
-                ChannelFuture _ = duplex.shutdownOutput();
+                HalfClose.shutdownOutput(duplex);
             }
         } else {
             ChannelFuture _ = channel.writeAndFlush(EndOfOutput.INSTANCE);

@@ -8,8 +8,9 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 
 /**
- * Makes a write after the client's close_notify end its session. Netty's TLS handler drops such
- * writes, stays writable and does not fail their void promises: a download would go on for nobody.
+ * Makes a write after the client's close_notify end its session, where the engine is the JDK's and
+ * so has no {@link io.aplomb.proxy.tls.HalfClose}. Netty's TLS handler drops such writes, stays
+ * writable and does not fail their void promises: a download would go on for nobody.
  */
 final class TlsClosure extends ChannelInboundHandlerAdapter {
 

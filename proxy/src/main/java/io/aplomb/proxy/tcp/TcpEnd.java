@@ -3,6 +3,7 @@ package io.aplomb.proxy.tcp;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.session.Input;
 import io.aplomb.proxy.session.SessionView;
+import io.aplomb.proxy.tls.HalfClose;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -151,7 +152,7 @@ final class TcpEnd {
         last.addListener(
                 _ -> {
                     if (last.channel() instanceof DuplexChannel duplex && duplex.isActive()) {
-                        ChannelFuture _ = duplex.shutdownOutput();
+                        HalfClose.shutdownOutput(duplex);
                     }
                 });
     }

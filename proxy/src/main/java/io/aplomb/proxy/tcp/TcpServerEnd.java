@@ -3,6 +3,7 @@ package io.aplomb.proxy.tcp;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import io.aplomb.proxy.tls.HalfClose;
 import io.aplomb.proxy.upstream.ServerHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
@@ -54,6 +55,7 @@ final class TcpServerEnd extends ServerHandler {
     public void established() {
         connected = true;
         if (!abandoned) {
+            HalfClose.allow(end.channel());
             session.serverEstablished();
         }
     }

@@ -101,6 +101,7 @@ final class HelloReader extends SslClientHelloHandler<ClientHello> {
         }
         // Under TLS no exception tells of a failed write: the close has to.
         ctx.channel().config().setAutoClose(true);
+        HalfClose.allow(ctx, handler);
         facts.accepted(handler, hello, site);
         ctx.pipeline().replace(this, null, handler);
     }
