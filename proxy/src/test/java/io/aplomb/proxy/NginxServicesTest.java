@@ -152,8 +152,15 @@ class NginxServicesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"a.test, 1, reached", "a.test, 0, 502", "other.test, 1, 502"})
-    void proxySslVerify_checksNameAndDepth(String name, int depth, String answer) throws Exception {
+    @CsvSource({
+        "a.test, 1, off, reached",
+        "a.test, 0, off, 502",
+        "other.test, 1, off, 502",
+        "a.test, 1, on, reached",
+        "other.test, 1, on, 502"
+    })
+    void proxySslVerify_checksNameAndDepth(String name, int depth, String sni, String answer)
+            throws Exception {
         try (var _ =
                 ServerUnderTest.ofNginx(
                         """
@@ -164,11 +171,13 @@ class NginxServicesTest {
                             proxy_ssl_verify on;
                             proxy_ssl_trusted_certificate %3$sca.crt;
                             proxy_ssl_verify_depth %4$d;
+                            proxy_ssl_server_name %5$s;
+                            proxy_set_header Host a.test;
                             location / { proxy_pass https://%1$s/end; }
                             location /end { return 200 reached; }
                         }
                         """
-                                .formatted(name, port, PKI, depth))) {
+                                .formatted(name, port, PKI, depth, sni))) {
             assertThat(curl()).contains(answer);
         }
     }

@@ -95,11 +95,7 @@ final class Backends {
         for (Upstream.Member server : upstream.servers()) {
             List<String> words = new ArrayList<>(List.of("server"));
             words.addAll(server.words());
-            words.addAll(treatment.serverOptions());
-            if (treatment.verifiesServers()) {
-                // The default of proxy_ssl_name.
-                words.addAll(List.of("verifyhost", upstream.name().replaceFirst(":[0-9]+$", "")));
-            }
+            words.addAll(treatment.serverOptionsIn(upstream));
             if (upstream.servers().size() > 1) {
                 words.addAll(server.patience());
             }

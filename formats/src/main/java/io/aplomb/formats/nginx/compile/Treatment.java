@@ -60,8 +60,10 @@ record Treatment(
         return new Treatment(http, lines, serverOptions, mostTries, false);
     }
 
-    boolean verifiesServers() {
-        return serverOptions.contains("ca-file");
+    /** The options of the servers of an upstream, whose name is the default of proxy_ssl_name. */
+    List<String> serverOptionsIn(Upstream upstream) {
+        String host = upstream.name().replaceFirst(":[0-9]+$", "");
+        return serverOptions.stream().map(word -> word.replace("$proxy_host", host)).toList();
     }
 
     int tries(int servers) {
@@ -258,6 +260,7 @@ record Treatment(
                                                     "it is not said who signs the certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
             options.addAll(List.of("verify", "required", "ca-file", authority.text()));
+            options.addAll(List.of("verifyhost", "$proxy_host"));
             options.addAll(
                     List.of(
                             "verify-depth",
@@ -266,7 +269,7 @@ record Treatment(
             options.addAll(List.of("verify", "none"));
         }
         if (level.isOn("proxy_ssl_server_name", false)) {
-            options.addAll(List.of("sni", "req.hdr(host),host_only"));
+            options.addAll(List.of("sni", "str($proxy_host)"));
         }
         return options;
     }
