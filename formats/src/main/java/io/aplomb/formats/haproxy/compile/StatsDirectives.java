@@ -66,8 +66,10 @@ final class StatsDirectives {
 
     private static void auth(Line line, StatsDraft stats) throws Refusal {
         Word word = line.take("USER:PASSWORD");
+        // Unlike HAProxy: half a password, or the ":" of two unset variables, protects nothing.
+        line.end();
         int colon = word.text().indexOf(':');
-        if (colon < 0 || stats.users.size() >= MAX_CREDENTIALS) {
+        if (colon <= 0 || stats.users.size() >= MAX_CREDENTIALS) {
             throw line.error(word, "expected USER:PASSWORD");
         }
         String user = word.text().substring(0, colon);
