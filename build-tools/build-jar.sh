@@ -3,7 +3,7 @@
 # How the program is run. The serial collector starts fastest and holds least (docs/launcher.md); the cache is trained
 # with the same options, or it would not fit.
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-  -XX:+UseSerialGC -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
+  -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # jar_is_old HOME JAR: the jar is missing, or a source that makes it is newer. Reads names and times only.

@@ -28,6 +28,7 @@ final class GuardProgram {
                     "-Xmx16m",
                     "-Xss512k",
                     "-XX:+UseSerialGC",
+                    "-XX:+UseCompactObjectHeaders", // as the launcher, or its cache does not fit
                     "-XX:TieredStopAtLevel=1",
                     "-XX:CICompilerCount=1",
                     "-XX:ReservedCodeCacheSize=8m",
