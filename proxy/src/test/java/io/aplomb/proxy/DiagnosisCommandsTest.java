@@ -68,7 +68,7 @@ class DiagnosisCommandsTest {
         try (ScriptedServer origin = ScriptedServer.listening();
                 ServerUnderTest proxy =
                         ServerUnderTest.start(
-                                "backend b\n option redis-check\n timeout check 60s\n server s 127.0.0.1:%d check inter 20ms disabled\n"
+                                "backend b\n option redis-check\n timeout check 60s\n server s 127.0.0.1:%d check inter 500ms disabled\n"
                                         .formatted(origin.port()))) {
             proxy.server()
                     .command(
