@@ -75,7 +75,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private final Loop loop;
     private Entrance entrance;
-    private HttpHead requestHead;
     private HeadParser parser;
     private Exchange exchange;
     private UnfinishedRequest unfinished;
@@ -152,13 +151,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     private ClientConnection(
             Entrance entrance, Multiplexing http2, @Nullable Stream carrier, Stream stream) {
-        SessionContext session = entrance.session();
         this.http2 = http2;
         this.carrier = carrier;
         this.ackDelayed = carrier == null && entrance.delaysFirstAck();
+        this.loop = entrance.session().loop();
+        configure(entrance, stream);
+    }
+
+    /** Makes all that depends on the configuration. */
+    private void configure(Entrance entrance, Stream stream) {
+        SessionContext session = entrance.session();
         this.entrance = entrance;
-        this.loop = session.loop();
-        this.requestHead = stream.requestBuffer();
         this.stream = stream;
         boolean relaxed = entrance.frontend().config().http().acceptInvalidRequest();
         Compliance compliance = relaxed ? Compliance.RELAXED : Compliance.STRICT;
@@ -373,17 +376,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
         if (newest != entrance) {
-            ClientConnection successor = new ClientConnection(newest, http2);
+            Stream next = newest.newStream();
             exchange.dispose();
-            successor.stream.continueFrom(newest.listener(), stream);
+            next.continueFrom(newest.listener(), stream);
             entrance.left();
-            entrance = newest;
-            requestHead = successor.requestHead;
-            parser = successor.parser;
-            stream = successor.stream;
-            exchange = successor.exchange;
-            unfinished = successor.unfinished;
-            exchange.moveTo(this);
+            configure(newest, next);
             newest.taken();
         }
     }
@@ -393,6 +390,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (bytes == null) {
             return false;
         }
+        HttpHead requestHead = stream.requestBuffer();
         switch (parser.parse(bytes, requestHead)) {
             case NEED_MORE -> {
                 if (timeouts().httpRequestMs() == 0) {

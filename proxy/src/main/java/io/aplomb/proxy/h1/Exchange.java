@@ -77,7 +77,7 @@ final class Exchange implements Dispatch.Owner {
                 }
             };
 
-    private ClientConnection client;
+    private final ClientConnection client;
     private ExchangeState state = ExchangeState.IDLE;
 
     private @Nullable Verdict tarpitted;
@@ -102,11 +102,6 @@ final class Exchange implements Dispatch.Owner {
         this.bodyWait = new BodyWait(session.headLimits().maxHeadBytes());
         this.rules = new RequestRules(this, stream, download, bodyWait);
         this.ruleWait = new RuleWait(session, stream, this::continueAfterPause);
-    }
-
-    /** The client connection it works for changes when a reload replaces its configuration. */
-    void moveTo(ClientConnection newClient) {
-        client = newClient;
     }
 
     SessionContext session() {
