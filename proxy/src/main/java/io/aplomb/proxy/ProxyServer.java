@@ -170,6 +170,7 @@ public final class ProxyServer {
                         saved.applyTo(proxies, services.nowMs());
                         services.use(tables);
                         services.use(next.logs(), tls);
+                        services.useCertificates(next, tls);
                     });
         } catch (BindFailure failure) {
             services.intake().giveUp();
@@ -177,7 +178,6 @@ public final class ProxyServer {
         }
         config = next;
         HealthChecks former = checks;
-        services.useCertificates(next, tls);
         checks = services.startChecks(next, tls);
         services.watchNames();
         services.joinPeers(next, tls);

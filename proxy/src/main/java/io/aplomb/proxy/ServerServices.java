@@ -110,7 +110,7 @@ final class ServerServices
     private volatile @Nullable NameWatch names;
     private volatile @Nullable LoadedTlsContexts tls;
     private volatile @Nullable FileWatch certificateFiles;
-    private volatile @Nullable CertificateRenewals renewals;
+    private final CertificateRenewals renewals;
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
     private final Gauge conversations = new Gauge();
@@ -118,6 +118,7 @@ final class ServerServices
     ServerServices(ProxyConfig config, ServerOptions options, Clock clock) {
         this.options = options;
         this.clock = clock;
+        this.renewals = new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()));
         this.hostName = ProgramFacts.readHostName();
         this.serverNews = new ServerNews(options.news());
         this.requestNews = new RequestNews(options.news());
@@ -240,16 +241,7 @@ final class ServerServices
     void useCertificates(ProxyConfig config, LoadedTlsContexts loaded) {
         tls = loaded;
         FileWatch former = certificateFiles;
-        CertificateRenewals formerRenewals = renewals;
-        if (formerRenewals != null) {
-            formerRenewals.close();
-        }
-        renewals =
-                CertificateRenewals.start(
-                        config.acmeCertificates(),
-                        loaded,
-                        () -> Instant.ofEpochMilli(clock.wallMs()),
-                        formerRenewals);
+        renewals.use(config.acmeCertificates(), loaded);
         certificateFiles = config.global().tls().watchFiles() ? FileWatch.start(loaded) : null;
         if (former != null) {
             former.close();
@@ -314,7 +306,7 @@ final class ServerServices
                         steered.sessions(),
                         this::nameServers,
                         TlsCommands.on(this::tls),
-                        () -> Check.present(renewals, "renewals of certificates"),
+                        renewals,
                         peers::show,
                         logs.rings(),
                         new Diagnosis(
@@ -359,10 +351,7 @@ final class ServerServices
         if (watched != null) {
             watched.close();
         }
-        CertificateRenewals renewing = renewals;
-        if (renewing != null) {
-            renewing.close();
-        }
+        renewals.close();
         FileWatch files = certificateFiles;
         if (files != null) {
             files.close();

@@ -20,6 +20,8 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates that an authority gives out, from the first one on. */
 @Timeout(120)
@@ -53,16 +55,39 @@ class AcmeTest {
         }
     }
 
-    @Test
-    void challengeByTls_isMetWithoutHttp() throws Exception {
-        try (AcmeServer authority = new AcmeServer(folder, 1, tlsPort);
-                ServerUnderTest _ =
-                        ServerUnderTest.start(
-                                config(authority.directory())
-                                        .replace(
-                                                "contact ops@example.test",
-                                                "challenge tls-alpn-01"))) {
-            awaitIssued();
+    @ParameterizedTest
+    @ValueSource(strings = {"http-01", "tls-alpn-01"})
+    void reload_whileTheAuthorityCalls_letsTheOrderGoOn(String challenge) throws Exception {
+        boolean byHttp = challenge.equals("http-01");
+        int gatePort = Ports.free();
+        String holding =
+                """
+                listen gate
+                    mode tcp
+                    bind 127.0.0.1:%d
+                    option hold 1m
+                    server s 127.0.0.1:%d disabled
+                """
+                        .formatted(gatePort, byHttp ? httpPort : tlsPort);
+        try (var gate = ServerUnderTest.start(holding);
+                var authority =
+                        new AcmeServer(folder, byHttp ? gatePort : 1, byHttp ? 1 : gatePort)) {
+            String config =
+                    config(authority.directory())
+                            .replace(",example.test", "")
+                            .replace("contact ops@example.test", "challenge " + challenge);
+            try (var running = ServerUnderTest.start(config)) {
+                var callers =
+                        gate.server().engine().proxies().backends().iterator().next().sessions();
+                Patience.await(
+                        "the authority's call", () -> callers.current() > 0, () -> "none came");
+
+                running.reload(config);
+                gate.server().command("enable server gate/s");
+
+                awaitIssued();
+                assertThat(folder.resolve("pebble.log")).content().containsOnlyOnce("Added order");
+            }
         }
     }
 

@@ -4,7 +4,6 @@ import io.aplomb.model.proxy.AcmeAuthority;
 import io.aplomb.model.proxy.AcmeAuthority.KeyKind;
 import io.aplomb.model.proxy.AcmeCertificate;
 import io.aplomb.model.proxy.HttpClientSettings;
-import io.aplomb.proxy.tls.AlpnChallenges;
 import io.aplomb.proxy.tls.KeyFile;
 import io.aplomb.proxy.tls.PemText;
 import io.aplomb.proxy.tls.SecretFile;
@@ -48,10 +47,10 @@ final class CertificateOrder {
 
     private final AcmeCertificate wanted;
     private final AcmeAuthority authority;
-    private final AlpnChallenges challenges;
+    private final Proofs proofs;
 
-    CertificateOrder(AcmeCertificate wanted, AlpnChallenges challenges) {
-        this.challenges = challenges;
+    CertificateOrder(AcmeCertificate wanted, Proofs proofs) {
+        this.proofs = proofs;
         this.wanted = wanted;
         this.authority = wanted.authority();
     }
@@ -179,13 +178,11 @@ final class CertificateOrder {
         String token = challenge.getToken();
         String thumbprint = challenge.getAuthorization().substring(token.length() + 1);
         try {
-            authority.tokens().add(token, thumbprint);
-            validate(name, challenge);
+            proofs.show(token, thumbprint);
         } catch (BadPatternException impossible) {
             throw new AcmeException("the map takes no token: " + impossible.reason(), impossible);
-        } finally {
-            authority.tokens().remove(token);
         }
+        validate(name, challenge);
     }
 
     /**
@@ -201,19 +198,20 @@ final class CertificateOrder {
                                         new AcmeException(
                                                 "tls-alpn-01 is not offered for " + domain));
         KeyPair keys = newKeys(new KeyKind.Rsa(CHALLENGE_KEY_BITS));
-        challenges.add(
+        proofs.show(
                 domain, challenge.createCertificate(keys, name.getIdentifier()), keys.getPrivate());
-        try {
-            validate(name, challenge);
-        } finally {
-            challenges.remove(domain);
-        }
+        validate(name, challenge);
     }
 
-    private static void validate(Authorization name, Challenge challenge)
+    private void validate(Authorization name, Challenge challenge)
             throws AcmeException, InterruptedException {
-        challenge.trigger();
-        Status found = await(name, Status.VALID);
+        Status found;
+        try {
+            challenge.trigger();
+            found = await(name, Status.VALID);
+        } finally {
+            proofs.withdraw();
+        }
         if (found != Status.VALID) {
             challenge.fetch();
             throw new AcmeException(

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
@@ -21,38 +22,40 @@ public final class CertificateRenewals implements AutoCloseable {
                     + "scheduled date (UTC)\tscheduled in\n";
 
     private final InstantSource clock;
-    private final List<Renewal> renewals;
+    private final Semaphore turns = new Semaphore(MAX_ORDERS);
+    private volatile List<Renewal> renewals = List.of();
 
-    private CertificateRenewals(
-            List<AcmeCertificate> certificates, LoadedTlsContexts contexts, InstantSource clock) {
-        Semaphore turns = new Semaphore(MAX_ORDERS);
+    /** Nothing runs before {@link #use}. */
+    public CertificateRenewals(InstantSource clock) {
         this.clock = clock;
-        this.renewals =
-                certificates.stream()
-                        .map(each -> new Renewal(each, contexts, clock, turns))
-                        .toList();
     }
 
     /**
-     * Begins to ask for what is missing or ends soon.
+     * Begins to ask for what is missing or ends soon. What the former configuration wanted too goes
+     * on undisturbed.
      *
      * @param contexts where new ones are put in use
-     * @param former of the configuration before, null at the start
      */
-    public static CertificateRenewals start(
-            List<AcmeCertificate> certificates,
-            LoadedTlsContexts contexts,
-            InstantSource clock,
-            @Nullable CertificateRenewals former) {
-        CertificateRenewals all = new CertificateRenewals(certificates, contexts, clock);
-        // A loop: a reference to the method would load acme4j where no authority is asked.
-        for (Renewal renewal : all.renewals) {
-            if (former != null) {
-                former.renewals.forEach(renewal::continueFrom);
-            }
-            renewal.start();
+    public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
+        List<Renewal> former = new ArrayList<>(renewals);
+        List<Renewal> next = new ArrayList<>();
+        for (AcmeCertificate wanted : certificates) {
+            next.add(takeOrStart(former, wanted, contexts));
         }
-        return all;
+        renewals = List.copyOf(next);
+        stop(former);
+    }
+
+    private Renewal takeOrStart(
+            List<Renewal> former, AcmeCertificate wanted, LoadedTlsContexts contexts) {
+        for (int i = 0; i < former.size(); i++) {
+            if (former.get(i).follow(wanted, contexts)) {
+                return former.remove(i);
+            }
+        }
+        Renewal renewal = new Renewal(wanted, contexts, clock, turns);
+        renewal.start();
+        return renewal;
     }
 
     /** {@code acme status} of the runtime socket, in the form of HAProxy 3.2. */
@@ -104,8 +107,13 @@ public final class CertificateRenewals implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        for (Renewal renewal : renewals) {
+    public synchronized void close() {
+        stop(renewals);
+    }
+
+    private static void stop(List<Renewal> unwanted) {
+        // A loop: a reference to the method would load acme4j where no authority is asked.
+        for (Renewal renewal : unwanted) {
             renewal.stop();
         }
     }

@@ -23,11 +23,12 @@ final class Renewal {
     /** The longest wait in one go: a machine that slept, or whose clock was set, is noticed. */
     private static final Duration LONGEST_WAIT = Duration.ofHours(1);
 
-    private final AcmeCertificate certificate;
-    private final LoadedTlsContexts contexts;
+    private final Proofs proofs;
     private final InstantSource clock;
     private final Semaphore turns;
     private final Thread thread;
+    private volatile AcmeCertificate certificate;
+    private LoadedTlsContexts contexts;
     private RenewalPlan plan;
     private boolean running;
 
@@ -43,10 +44,8 @@ final class Renewal {
         this.contexts = contexts;
         this.clock = clock;
         this.turns = turns;
-        this.plan =
-                contexts.covers(certificate.file(), certificate.domains())
-                        ? planned()
-                        : RenewalPlan.first();
+        this.proofs = new Proofs(certificate.authority().tokens(), contexts.challenges());
+        this.plan = firstPlan(contexts);
         this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
     }
 
@@ -58,22 +57,24 @@ final class Renewal {
     record State(
             AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
 
-    /** Before {@link #start}: an order that is the same as before a reload keeps its pause. */
-    synchronized void continueFrom(Renewal former) {
-        RenewalPlan before = former.plan();
-        if (certificate.file().equals(former.certificate.file())
-                && certificate.domains().equals(former.certificate.domains())
-                && certificate
-                        .authority()
-                        .directory()
-                        .equals(former.certificate.authority().directory())
-                && plan.until().equals(before.until())) {
-            plan = before;
+    /**
+     * Goes on under another configuration, with its pause or its order under way, if that wants the
+     * same and has the same certificate now.
+     */
+    synchronized boolean follow(AcmeCertificate wanted, LoadedTlsContexts newer) {
+        boolean follows =
+                wanted.file().equals(certificate.file())
+                        && wanted.domains().equals(certificate.domains())
+                        && wanted.authority()
+                                .directory()
+                                .equals(certificate.authority().directory())
+                        && firstPlan(newer).until().equals(plan.until())
+                        && proofs.moveTo(wanted.authority().tokens(), newer.challenges());
+        if (follows) {
+            certificate = wanted;
+            contexts = newer;
         }
-    }
-
-    private synchronized RenewalPlan plan() {
-        return plan;
+        return follows;
     }
 
     void start() {
@@ -96,8 +97,14 @@ final class Renewal {
         notifyAll();
     }
 
-    private RenewalPlan planned() {
-        Validity validity = contexts.validity(certificate.file());
+    private RenewalPlan firstPlan(LoadedTlsContexts loaded) {
+        return loaded.covers(certificate.file(), certificate.domains())
+                ? planned(loaded)
+                : RenewalPlan.first();
+    }
+
+    private RenewalPlan planned(LoadedTlsContexts loaded) {
+        Validity validity = loaded.validity(certificate.file());
         return validity == null
                 ? RenewalPlan.first()
                 : RenewalPlan.of(validity.from(), validity.until());
@@ -115,7 +122,7 @@ final class Renewal {
                 }
             }
         } catch (InterruptedException stopped) {
-            // The configuration is no longer in force, or the program ends.
+            // The certificate is no longer wanted, or the program ends.
         }
     }
 
@@ -132,8 +139,7 @@ final class Renewal {
         String file = certificate.file();
         try {
             LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
-            contexts.renew(file, new CertificateOrder(certificate, contexts.challenges()).place());
-            done(planned().issuedAt(clock.instant()));
+            install(new CertificateOrder(certificate, proofs).place());
             LOG.info("{}: a new certificate is in use", file);
         } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
             Instant retryAfter =
@@ -147,6 +153,11 @@ final class Renewal {
                     state().due(),
                     reason(failed));
         }
+    }
+
+    private synchronized void install(String pem) throws IOException, GeneralSecurityException {
+        contexts.renew(certificate.file(), pem);
+        done(planned(contexts).issuedAt(clock.instant()));
     }
 
     private static String reason(Throwable failed) {

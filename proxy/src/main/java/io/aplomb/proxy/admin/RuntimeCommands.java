@@ -69,7 +69,7 @@ public final class RuntimeCommands {
             SessionDirectory sessions,
             Supplier<Map<String, List<NameServerFigures>>> nameServers,
             TlsCommands tls,
-            Supplier<CertificateRenewals> renewals,
+            CertificateRenewals renewals,
             Function<List<String>, String> peers,
             Rings rings,
             Diagnosis diagnosis,
@@ -345,8 +345,8 @@ public final class RuntimeCommands {
 
     private String ofTls(Command command, List<String> rest, @Nullable String payload) {
         return switch (command) {
-            case ACME_RENEW -> around.renewals().get().renew(rest);
-            case ACME_STATUS -> around.renewals().get().status();
+            case ACME_RENEW -> around.renewals().renew(rest);
+            case ACME_STATUS -> around.renewals().status();
             case ABORT_SSL_CA -> around.tls().authorities().abort(rest);
             case ABORT_SSL_CERT -> around.tls().certificates().abort(rest);
             case ABORT_SSL_CRL -> around.tls().revocations().abort(rest);

@@ -44,6 +44,11 @@ public final class AlpnChallenges {
         byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
     }
 
+    /** Shows for this name what a former configuration does. */
+    public void copy(String domain, AlpnChallenges former) {
+        byDomain.computeIfAbsent(domain, former.byDomain::get);
+    }
+
     /** The authority has decided. */
     public void remove(String domain) {
         byDomain.remove(domain);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.LoopTuning;
 import io.aplomb.model.proxy.StatsSocket.Level;
+import io.aplomb.proxy.acme.CertificateRenewals;
 import io.aplomb.proxy.log.Rings;
 import io.aplomb.proxy.net.RunQueue;
 import io.aplomb.proxy.runtime.FrontendRuntime;
@@ -15,6 +16,7 @@ import io.aplomb.proxy.tls.TlsCommands;
 import io.aplomb.proxy.trace.Traces;
 import io.aplomb.sample.Value;
 import io.aplomb.sample.facts.VariableName;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,9 +50,7 @@ class RuntimeCommandsTest {
                                 () -> {
                                     throw new AssertionError("no TLS here");
                                 }),
-                        () -> {
-                            throw new AssertionError("no authority here");
-                        },
+                        new CertificateRenewals(InstantSource.system()),
                         _ -> "",
                         new Rings(),
                         new Diagnosis(new Traces((_, _) -> {}), _ -> {}, List::of),
