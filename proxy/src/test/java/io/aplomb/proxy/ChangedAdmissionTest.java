@@ -237,6 +237,82 @@ class ChangedAdmissionTest {
         }
     }
 
+    @Test
+    void peerThatWeCalled_isDisconnected_whenItsAuthorityIsNoLongerTrusted() throws Exception {
+        String own =
+                paths(
+                        "peers mesh\nbind 127.0.0.1:%d\nserver test\ntable t type ip size 9\n"
+                                        .formatted(Ports.free())
+                                + "server away 127.0.0.1:%d ssl ca-file DIR/ca\n".formatted(port));
+        String other =
+                ServerUnderTest.global("localpeer away")
+                        + paths(
+                                "peers mesh\nbind 127.0.0.1:%d ssl crt PKI/a.pem\nserver away\n"
+                                                .formatted(port)
+                                        + "table t type ip size 9\nserver test 127.0.0.1:1\n");
+        try (var _ = ServerUnderTest.start(other);
+                var proxy = ServerUnderTest.start(own)) {
+            Supplier<String> info = () -> proxy.server().command("show info");
+            Patience.await("a peer", () -> info.get().contains("ConnectedPeers: 1"), info);
+
+            trust("self.pem");
+            proxy.reload(own);
+
+            assertThat(info.get()).contains("ConnectedPeers: 0");
+        }
+    }
+
+    @Test
+    void lastRequest_atAFullServer_getsTheNextSlot() throws Exception {
+        try (var origin = ScriptedServer.listening()) {
+            String lines =
+                    ANSWER
+                            + "here if { path /here }\ntimeout queue 1h\nhttp-reuse never\n"
+                            + "server s %s maxconn 1\n".formatted(SteeredServer.address(origin));
+            try (var proxy = ServerUnderTest.start(listen("", lines));
+                    var first = new KeptClient(port, false, false);
+                    var last = new KeptClient(port, false, false)) {
+                assertThat(last.wire().send("GET /here HTTP/1.1\r\n\r\n").readMessage())
+                        .endsWith("here");
+                first.send();
+                Wire busy = origin.accept();
+                busy.readHead();
+                var former = proxy.server().engine().proxies().backends().iterator().next();
+
+                proxy.reload(listen("", RULES + lines + "server new 127.0.0.1:1\n"));
+                last.send();
+                Patience.await("a queue", () -> former.totalQueued() == 1, () -> "nobody waits");
+                busy.send(SteeredServer.response("first"));
+
+                origin.accept().expect("GET ");
+            }
+        }
+    }
+
+    @Test
+    void idleConnections_areClosed_butForOneThatMayMove() throws Exception {
+        int otherPort = Ports.free();
+        String config =
+                "listen stays\nbind 127.0.0.1:%d\n%skept\n".formatted(otherPort, ANSWER)
+                        + "listen f\ntimeout client 1h\nbind 127.0.0.1:%d\n%sold\n"
+                                .formatted(port, ANSWER);
+        try (var proxy = ServerUnderTest.onOneLoop(config);
+                var http1 = new KeptClient(port, false, false);
+                var http2 = new KeptClient(port, true, false);
+                var moving = new KeptClient(otherPort, false, false)) {
+            assertThat(http1.ask()).endsWith("old");
+            assertThat(http2.ask()).endsWith("old");
+            assertThat(moving.ask()).endsWith("kept");
+
+            proxy.reload(config + "tcp-request connection reject\n");
+
+            http1.wire().expectEnd();
+            assertThat(Frames.await(http2.wire(), Frames.GOAWAY)).endsWith(Frames.number(0));
+            http2.wire().readToEnd();
+            assertThat(moving.ask()).endsWith("kept");
+        }
+    }
+
     private interface Change {
         /** Returns the configuration to reload. */
         String make(ProxyServer server) throws Exception;

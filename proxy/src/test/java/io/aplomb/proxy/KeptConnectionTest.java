@@ -6,7 +6,10 @@ import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -173,6 +176,36 @@ class KeptConnectionTest {
             client.send();
             origin.accept().expect("GET ");
             former.expectEnd();
+        }
+    }
+
+    @Test
+    void reload_keepsAnAuthenticatedServerConnection_untilItsAuthorityIsDropped(
+            @TempDir Path folder) throws Exception {
+        Path trusted = Files.copy(Path.of(KeptClient.PKI, "ca.crt"), folder.resolve("ca"));
+        int originPort = Ports.free();
+        String origin =
+                """
+                frontend origin
+                bind 127.0.0.1:%d ssl crt %s/a.pem
+                http-request return status 401 hdr www-authenticate NTLM hdr port %%[src_port]
+                """
+                        .formatted(originPort, KeptClient.PKI);
+        String config =
+                listen("")
+                        + "retries 0\nserver s 127.0.0.1:%d ssl ca-file %s\n"
+                                .formatted(originPort, trusted);
+        try (var _ = ServerUnderTest.start(origin);
+                var proxy = ServerUnderTest.start(config);
+                var client = new KeptClient(port, false, false)) {
+            String first = client.ask();
+            proxy.reload(config);
+            assertThat(client.ask()).startsWith("HTTP/1.1 401").isEqualTo(first);
+
+            Files.writeString(trusted, Files.readString(Path.of(KeptClient.PKI, "self.pem")));
+            proxy.reload(config);
+
+            assertThat(client.ask()).startsWith("HTTP/1.1 503");
         }
     }
 

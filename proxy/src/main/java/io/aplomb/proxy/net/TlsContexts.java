@@ -46,6 +46,14 @@ public interface TlsContexts {
     }
 
     /**
+     * Whether servers are verified against just what a former configuration has verified all of
+     * them against.
+     */
+    default boolean verifiesAs(TlsClient settings, TlsContexts former) {
+        return false;
+    }
+
+    /**
      * The client side of a connection to a {@code server ... ssl} with these settings.
      *
      * @param server its name and address: only its own former sessions are resumed

@@ -143,7 +143,9 @@ final class PeerGroup implements PeerConnection.Host {
     /** A peer whose certificate is revoked must not stay connected. */
     private boolean trustsAs(TlsContexts newer) {
         Bind bind = section.bind();
-        return bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind);
+        return (bind == null || bind.tls() == null || newer.admitsAs(bind, tls, bind))
+                && section.peers().stream()
+                        .allMatch(peer -> peer.tls() == null || newer.verifiesAs(peer.tls(), tls));
     }
 
     private static @Nullable TlsServer tlsOf(PeersSection section) {

@@ -15,6 +15,7 @@ import io.aplomb.sample.facts.ProxyFacts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +51,12 @@ public final class BackendRuntime implements ProxyFacts {
     private final HeldRequests held;
     private final DynamicCookies dynamicCookies;
     private final Outages outages;
+
+    /**
+     * Its predecessors in which requests wait that may not follow a reload. They share the slots of
+     * servers, and this set.
+     */
+    private volatile Set<BackendRuntime> formerWithWaiters = new CopyOnWriteArraySet<>();
 
     /** When the next server that rests may be tried. */
     private long wakeMs = Long.MAX_VALUE;
@@ -302,6 +309,7 @@ public final class BackendRuntime implements ProxyFacts {
             refresh();
             outages.continueFrom(previous.outages, rotation.size() > 0, nowMs());
             if (sameProtocol) {
+                formerWithWaiters = previous.formerWithWaiters;
                 lineage = previous.lineage;
                 lineage.passTo(this);
             }
@@ -478,6 +486,10 @@ public final class BackendRuntime implements ProxyFacts {
                 lock.unlock();
             }
         }
+        if (!formerWithWaiters.isEmpty()) {
+            // First: they are few, and a busy successor would leave them nothing.
+            formerWithWaiters.forEach(BackendRuntime::grantFreeSlots);
+        }
         ServerRuntime heir = server.newest();
         if (heir.backendRuntime().waiting > 0 || heir.queued() > 0) {
             heir.backendRuntime().grantFreeSlots(heir);
@@ -542,6 +554,11 @@ public final class BackendRuntime implements ProxyFacts {
                 inServers += each.queue().size();
             }
             waitingInServers = inServers;
+        }
+        if (totalQueued() > 0 && successor() != null) {
+            formerWithWaiters.add(this);
+        } else {
+            formerWithWaiters.remove(this);
         }
     }
 

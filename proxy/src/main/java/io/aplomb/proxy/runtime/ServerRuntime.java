@@ -173,7 +173,10 @@ public final class ServerRuntime implements Candidate, ServerFacts {
 
     /** Whether a connection to the other is made as one to this would be. */
     public boolean isReachedAs(ServerRuntime other) {
-        return endpoint.equals(other.endpoint) && dialling().equals(other.dialling());
+        TlsClient settings = tls;
+        return endpoint.equals(other.endpoint)
+                && dialling().equals(other.dialling())
+                && (settings == null || backend.tls().verifiesAs(settings, other.backend.tls()));
     }
 
     /** As text, since compiled expressions are equal only to themselves. */

@@ -57,6 +57,9 @@ public final class LoadedTlsContexts implements TlsContexts {
     /** Of servers that were given TLS by a command. */
     private final Set<TlsClient> standby = ConcurrentHashMap.newKeySet();
 
+    /** Those whose authorities or revocations have changed since they were loaded. */
+    private final Set<TlsClient> trustChanged = ConcurrentHashMap.newKeySet();
+
     private final List<Bind> binds;
     private final TlsTuning tuning;
     private final AlpnChallenges challenges = new AlpnChallenges();
@@ -310,6 +313,9 @@ public final class LoadedTlsContexts implements TlsContexts {
                 newChecks.put(settings, CheckTlsContexts.of(settings, next));
             }
         }
+        newServers.keySet().stream()
+                .filter(settings -> !next.trustsAs(files, settings))
+                .forEach(trustChanged::add);
         files = next;
         ofBinds.putAll(newBinds);
         ofServers.keySet().removeIf(settings -> !next.hasAllOf(settings));
@@ -377,6 +383,13 @@ public final class LoadedTlsContexts implements TlsContexts {
     public boolean admitsAs(Bind bind, TlsContexts former, Bind formerBind) {
         return former instanceof LoadedTlsContexts loaded
                 && sitesOf(bind).admitsAs(loaded.sitesOf(formerBind));
+    }
+
+    @Override
+    public boolean verifiesAs(TlsClient settings, TlsContexts former) {
+        return former instanceof LoadedTlsContexts loaded
+                && !loaded.trustChanged.contains(settings)
+                && files.trustsAs(loaded.files, settings);
     }
 
     private Sites sitesOf(Bind bind) {

@@ -179,7 +179,15 @@ record TlsFiles(
     /** Whether connections to a server would be the same with the files of before. */
     boolean sameAs(TlsFiles before, TlsClient settings) throws GeneralSecurityException {
         String own = settings.certificate();
-        return (own == null || shown(own).equals(before.shown(own)))
-                && trust(settings).equals(before.trust(settings));
+        return (own == null || shown(own).equals(before.shown(own))) && trustsAs(before, settings);
+    }
+
+    /** Whether a server would be verified against the same with the files of before. */
+    boolean trustsAs(TlsFiles before, TlsClient settings) {
+        try {
+            return trust(settings).equals(before.trust(settings));
+        } catch (GeneralSecurityException deleted) {
+            return false;
+        }
     }
 }
