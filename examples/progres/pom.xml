@@ -132,6 +132,21 @@
                             </arguments>
                         </configuration>
                     </execution>
+                    <execution>
+                        <id>tomcat</id>
+                        <phase>process-classes</phase>
+                        <goals>
+                            <goal>java</goal>
+                        </goals>
+                        <configuration>
+                            <mainClass>io.aplomb.progres.install.MakeReadable</mainClass>
+                            <classpathScope>compile</classpathScope>
+                            <cleanupDaemonThreads>false</cleanupDaemonThreads>
+                            <arguments>
+                                <argument>${platform}/tomcat</argument>
+                            </arguments>
+                        </configuration>
+                    </execution>
                 </executions>
             </plugin>
         </plugins>

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,5 +152,13 @@ class TomcatAgentTest {
         wrong.put("health", "health");
         assertThat(room.run("one", NAME, "validate-all", wrong).exitReason())
                 .isEqualTo("health: health is no path like /health");
+    }
+
+    @Test
+    void tomcatOfTheBuild_isForEveryUser() throws Exception {
+        assertThat(Files.getPosixFilePermissions(TOMCAT.resolve("bin/catalina.sh")))
+                .contains(PosixFilePermission.OTHERS_EXECUTE);
+        assertThat(Files.getPosixFilePermissions(TOMCAT.resolve("conf/web.xml")))
+                .contains(PosixFilePermission.OTHERS_READ);
     }
 }

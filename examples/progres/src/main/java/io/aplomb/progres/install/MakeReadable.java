@@ -1,0 +1,35 @@
+package io.aplomb.progres.install;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
+
+/**
+ * Lets every user read and run what is in a folder. Tomcat's archive keeps its files from others,
+ * but who runs the demo need not be who built it.
+ */
+public final class MakeReadable {
+
+    private MakeReadable() {}
+
+    /**
+     * @param words the folder
+     * @throws IOException when it cannot be read or changed
+     */
+    public static void main(String[] words) throws IOException {
+        try (Stream<Path> all = Files.walk(Path.of(words[0]))) {
+            for (Path path : all.toList()) {
+                boolean runs =
+                        Files.getPosixFilePermissions(path)
+                                .contains(PosixFilePermission.OWNER_EXECUTE);
+                Path _ =
+                        Files.setPosixFilePermissions(
+                                path,
+                                PosixFilePermissions.fromString(runs ? "rwxr-xr-x" : "rw-r--r--"));
+            }
+        }
+    }
+}
