@@ -49,6 +49,10 @@ public final class Diagnostics {
         add(located(Diagnostic.warning(position, message).suggesting(suggestion), width));
     }
 
+    public void advice(SourcePosition position, int width, String message, String suggestion) {
+        add(located(new Diagnostic(Severity.ADVICE, position, message, suggestion), width));
+    }
+
     public void notice(SourcePosition position, int width, String message) {
         add(located(Diagnostic.notice(position, message), width));
     }

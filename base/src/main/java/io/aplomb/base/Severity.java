@@ -8,10 +8,12 @@ public enum Severity {
     ERROR,
     /** The configuration is taken, but something in it wants a change. */
     WARNING,
+    /**
+     * Valid, and silent in the product imitated, but probably not what is wanted. Never refuses.
+     */
+    ADVICE,
     /** Something worth knowing; nothing needs a change. */
-    NOTICE,
-    /** Shown only when diagnostics were asked for (HAProxy's {@code -dD}). */
-    DIAG;
+    NOTICE;
 
     /** The word printed in front of the message. */
     public String label() {

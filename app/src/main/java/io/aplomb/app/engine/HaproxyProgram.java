@@ -173,7 +173,8 @@ public final class HaproxyProgram implements ProxyProgram {
                 switch (diagnostic.severity()) {
                     case ERROR -> Severity.ALERT;
                     case WARNING -> Severity.WARNING;
-                    case NOTICE, DIAG -> Severity.NOTICE;
+                    case ADVICE -> Severity.DIAG;
+                    case NOTICE -> Severity.NOTICE;
                 };
         return new Notice(severity, diagnostic.render());
     }

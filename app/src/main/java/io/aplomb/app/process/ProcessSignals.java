@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
  * process here that would do it. keepalived(8): SIGUSR1 and SIGUSR2 write files, SIGHUP reloads.
  *
  * <p>A process that does not manage to end is ended {@value #STOP_GRACE_MS} ms after the signal,
- * with exit code 0; virtual IPs have {@value #VRRP_STOP_GRACE_MS} ms, for their scripts, a
+ * with {@link #exitCode}; virtual IPs have {@value #VRRP_STOP_GRACE_MS} ms, for their scripts, a
  * cluster's node {@value #CLUSTER_STOP_GRACE_MS} ms, for its resources, and monitoring {@value
  * #MON_STOP_GRACE_MS} ms, for its alerts.
  */
@@ -35,7 +35,9 @@ public final class ProcessSignals {
     static final int MON_STOP_GRACE_MS = 15_000;
 
     private static final int NO_GRACE = 0;
-    private static final int SIGINT = 2;
+
+    /** What a shell adds to the number of a signal. */
+    private static final int SIGNALLED = 128;
 
     /** Each request is idempotent: a hundred waiting ones say no more than the newest. */
     private static final int QUEUE_LIMIT = 100;
@@ -43,7 +45,8 @@ public final class ProcessSignals {
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>(QUEUE_LIMIT);
 
     private final int stopGraceMs;
-    private volatile boolean interrupted;
+    private volatile int stopSignal;
+    private volatile boolean master;
 
     /**
      * @param stopGraceMs after which a stop halts the process; {@link #NO_GRACE} for never
@@ -113,7 +116,7 @@ public final class ProcessSignals {
 
     private static ProcessSignals install(int stopGraceMs, Request first, Request second) {
         ProcessSignals signals = new ProcessSignals(stopGraceMs);
-        signals.handle("INT", SIGINT, Request.STOP);
+        signals.handle("INT", 2, Request.STOP);
         signals.handle("TERM", 15, Request.STOP);
         signals.handle("USR1", 10, first);
         signals.handle("HUP", 1, Request.RELOAD);
@@ -129,9 +132,14 @@ public final class ProcessSignals {
         return new ProcessSignals(NO_GRACE);
     }
 
-    /** Whether SIGINT came. */
-    public boolean interrupted() {
-        return interrupted;
+    /** From now on {@link #exitCode} tells the signal, as that of HAProxy's master does. */
+    public void exitAsMaster() {
+        master = true;
+    }
+
+    /** Of a process that ends as it was asked to. */
+    public int exitCode() {
+        return master && stopSignal != 0 ? SIGNALLED + stopSignal : 0;
     }
 
     /** Waits for the next request. Blocks the calling thread. */
@@ -157,7 +165,9 @@ public final class ProcessSignals {
         JavaSignal.handle(
                 name,
                 () -> {
-                    interrupted |= number == SIGINT;
+                    if (request == Request.STOP) {
+                        stopSignal = number;
+                    }
                     request(request);
                 });
     }
@@ -171,7 +181,7 @@ public final class ProcessSignals {
                         () -> {
                             try {
                                 Thread.sleep(stopGraceMs);
-                                Runtime.getRuntime().halt(0);
+                                Runtime.getRuntime().halt(exitCode());
                             } catch (InterruptedException ended) {
                                 Thread.currentThread().interrupt();
                             }

@@ -151,6 +151,8 @@ public interface ProxyProgram {
     enum Severity {
         /** For information. */
         NOTICE,
+        /** Advice, printed with {@code -c} or {@code -dD} only. */
+        DIAG,
         /** It runs, but somebody should look at the line. */
         WARNING,
         /** It cannot run. */
@@ -163,6 +165,7 @@ public interface ProxyProgram {
         /** As they are printed, each with its line end. */
         public static String lines(List<Notice> notices) {
             return notices.stream()
+                    .filter(notice -> notice.severity() != Severity.DIAG)
                     .map(notice -> Terminal.form(notice) + "\n")
                     .collect(Collectors.joining());
         }

@@ -31,9 +31,6 @@ public final class ProxyRun {
     private static final int OK = 0;
     private static final int FAILED = 1;
 
-    /** What a shell makes of SIGINT, and so does HAProxy's master. */
-    private static final int INTERRUPTED = 130;
-
     /** What {@code -c} answers of a configuration that is right and has nothing to serve. */
     private static final int NOT_STARTABLE = 2;
 
@@ -97,6 +94,8 @@ public final class ProxyRun {
             return evaluate(arguments.condition().get(), terminal);
         }
         terminal.quiet(arguments.quiet(false));
+        terminal.advise(
+                arguments.has(HaproxyOption.CHECK) || arguments.debugFlags().contains("-dD"));
         if (arguments.files().isEmpty()) {
             throw new UsageException("no configuration file given: use -f FILE");
         }
@@ -230,6 +229,9 @@ public final class ProxyRun {
             Optional<Daemon.Child> child,
             Terminal terminal) {
         ProcessSignals requests = signals.get();
+        if (arguments.master() || loaded.master()) {
+            requests.exitAsMaster();
+        }
         Running running;
         try {
             running = loaded.start();
@@ -262,10 +264,7 @@ public final class ProxyRun {
             running.stop();
             return FAILED;
         }
-        int code = new Steering(running, requests, reloads).untilEnd();
-        return code == OK && (arguments.master() || loaded.master()) && requests.interrupted()
-                ? INTERRUPTED
-                : code;
+        return new Steering(running, requests, reloads).untilEnd();
     }
 
     /** The running proxy and what signals ask of it, one request at a time. */
@@ -278,7 +277,7 @@ public final class ProxyRun {
                         case STOP -> {
                             reloads.stopping();
                             running.stop();
-                            return OK;
+                            return requests.exitCode();
                         }
                         case DRAIN -> {
                             reloads.stopping();

@@ -17,6 +17,7 @@ final class Terminal {
     private final PrintStream err;
     private final String version;
     private boolean quiet;
+    private boolean advising;
     private boolean introduced;
 
     Terminal(PrintStream out, PrintStream err, String version) {
@@ -28,6 +29,11 @@ final class Terminal {
     /** From here on nothing is said but alerts. */
     void quiet(boolean quieten) {
         this.quiet = quieten;
+    }
+
+    /** Whether advice is printed from here on. */
+    void advise(boolean wanted) {
+        this.advising = wanted;
     }
 
     /** A line on standard output, in quiet mode too when {@code always}. */
@@ -68,7 +74,7 @@ final class Terminal {
     }
 
     private void print(Severity severity, String text) {
-        if (quiet && severity != Severity.ALERT) {
+        if ((quiet && severity != Severity.ALERT) || (!advising && severity == Severity.DIAG)) {
             return;
         }
         if (!introduced && severity != Severity.NOTICE) {

@@ -56,8 +56,8 @@ final class VrrpLoader {
         void log(Logger log) {
             switch (severity) {
                 case ERROR -> log.error("{}", text);
-                case WARNING -> log.warn("{}", text);
-                case NOTICE, DIAG -> log.info("{}", text);
+                case WARNING, ADVICE -> log.warn("{}", text);
+                case NOTICE -> log.info("{}", text);
             }
         }
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signals and the background, with real processes around a scripted engine. */
@@ -115,6 +116,14 @@ class ProxyProcessTest {
         assertThat(parent.waitFor()).isEqualTo(1);
         assertThat(said).contains("cannot bind socket");
         assertThat(folder.resolve("proxy.pid")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"INT, 130", "TERM, 143"})
+    void signal_thatEndsAMaster_isInItsExitCode(String signal, int code) throws Exception {
+        Process proxy = start("serve", "-W", "-f", "a.cfg", "-p", "proxy.pid");
+        kill(signal, awaitPid("proxy.pid"));
+        assertThat(proxy.waitFor()).isEqualTo(code);
     }
 
     private Process start(String... words) throws IOException {

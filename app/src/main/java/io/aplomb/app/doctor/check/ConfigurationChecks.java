@@ -33,8 +33,8 @@ public final class ConfigurationChecks {
             Severity severity =
                     switch (diagnostic.severity()) {
                         case ERROR -> Severity.ERROR;
-                        case WARNING -> Severity.WARNING;
-                        case NOTICE, DIAG -> Severity.ADVICE;
+                        case WARNING, ADVICE -> Severity.WARNING;
+                        case NOTICE -> Severity.ADVICE;
                     };
             String advice = diagnostic.suggestion();
             found.add(

@@ -49,8 +49,8 @@ public final class WeightChecks {
         Severity severity =
                 switch (advice.severity()) {
                     case ERROR -> Severity.ERROR;
-                    case WARNING -> Severity.WARNING;
-                    case NOTICE, DIAG -> Severity.ADVICE;
+                    case WARNING, ADVICE -> Severity.WARNING;
+                    case NOTICE -> Severity.ADVICE;
                 };
         Optional<Instance> instance = config.instance(advice.router());
         return Found.as(

@@ -23,6 +23,10 @@ final class Findings {
         diagnostics.warning(at.position(), at.width(), message, advice);
     }
 
+    void advice(Word at, String message, String suggestion) {
+        diagnostics.advice(at.position(), at.width(), message, suggestion);
+    }
+
     void notice(Word at, String message) {
         diagnostics.notice(at.position(), at.width(), message);
     }

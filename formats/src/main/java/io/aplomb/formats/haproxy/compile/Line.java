@@ -291,6 +291,10 @@ final class Line {
         diagnostics.warning(at.position(), at.width(), message, suggestion);
     }
 
+    void advice(Word at, String message, String suggestion) {
+        diagnostics.advice(at.position(), at.width(), message, suggestion);
+    }
+
     void notice(Word at, String message) {
         diagnostics.notice(at.position(), at.width(), message);
     }

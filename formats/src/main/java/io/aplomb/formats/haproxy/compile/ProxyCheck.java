@@ -85,7 +85,7 @@ final class ProxyCheck {
                         || proxy.hasBackend();
         boolean answers = proxy.stats.enabledAt != null || proxy.rules.httpRuleAt != null;
         if (!serves && !answers) {
-            findings.warning(
+            findings.advice(
                     name,
                     "'%s' has no default_backend: requests get status 503"
                             .formatted(proxy.section.label()),
@@ -216,7 +216,7 @@ final class ProxyCheck {
             return;
         }
         if (!backend.dynamicCookie) {
-            findings.warning(
+            findings.advice(
                     name,
                     "no server of '%s' has a cookie value: its 'cookie' line keeps nobody on a"
                                     .formatted(proxy.section.label())

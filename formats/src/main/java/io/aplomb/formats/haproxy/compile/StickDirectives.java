@@ -76,7 +76,7 @@ final class StickDirectives {
         }
         proxy.stickTable = spec.build(line, proxy.name(), peers == null ? null : peers.text());
         if (spec.expireMs == 0) {
-            line.warning(
+            line.advice(
                     line.keyword(),
                     "entries of this stick-table never expire: it fills up and then drops its"
                             + " oldest ones",
