@@ -156,7 +156,9 @@ class TomcatAgentTest {
 
     @Test
     void tomcatOfTheBuild_isForEveryUser() throws Exception {
-        assertThat(Files.getPosixFilePermissions(TOMCAT.resolve("bin/catalina.sh")))
+        assertThat(
+                        Files.getPosixFilePermissions(
+                                RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"))))
                 .contains(PosixFilePermission.OTHERS_EXECUTE);
         assertThat(Files.getPosixFilePermissions(TOMCAT.resolve("conf/web.xml")))
                 .contains(PosixFilePermission.OTHERS_READ);

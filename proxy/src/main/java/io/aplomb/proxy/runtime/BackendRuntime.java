@@ -726,34 +726,12 @@ public final class BackendRuntime implements ProxyFacts {
 
     @Override
     public long connectionSlots() {
-        long slots = 0;
-        for (ServerRuntime server : servers) {
-            if (server.usable()) {
-                if (server.maxConn() == 0) {
-                    return -1;
-                }
-                slots +=
-                        server.maxConn()
-                                - server.connections()
-                                + Math.max(0, server.config().maxQueue() - server.queued());
-            }
-        }
-        return slots;
+        return SpareCapacity.withQueues(servers);
     }
 
     @Override
     public long freeConnections() {
-        long free = 0;
-        for (ServerRuntime server : servers) {
-            if (server.usable()) {
-                long ofServer = server.freeConnections();
-                if (ofServer < 0) {
-                    return -1;
-                }
-                free += ofServer;
-            }
-        }
-        return free;
+        return SpareCapacity.withoutQueues(servers);
     }
 
     @Override
