@@ -190,7 +190,7 @@ final class ShowCommands {
 
     private static String connections(BackendRuntime backend, ServerRuntime server) {
         int idle = server.idleConnections().current();
-        int proven = server.pools().each(PoolFigures::proven).sum();
+        int proven = server.pools().proven();
         return "%s/%s %d/%d %s %d - %d %d %d %d %d %d %d %d %s\n"
                 .formatted(
                         backend.name(),
@@ -208,7 +208,7 @@ final class ShowCommands {
                         server.config().poolMaxConn(),
                         idle,
                         server.pools()
-                                .each(PoolFigures::idle)
+                                .idle()
                                 .mapToObj(Integer::toString)
                                 .collect(Collectors.joining(" ")));
     }

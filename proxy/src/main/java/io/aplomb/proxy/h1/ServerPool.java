@@ -1,6 +1,5 @@
 package io.aplomb.proxy.h1;
 
-import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.runtime.LoopPools;
@@ -57,6 +56,7 @@ public final class ServerPool implements PoolFigures {
 
     /** Has all loops close their idle connections to a server. Any thread. */
     public static void closeIdle(ServerRuntime server) {
+        server.pools().multiplexed().forEach(LoopPools.Multiplexed::closeIfIdle);
         for (int index = 0; index < server.pools().loops(); index++) {
             if (server.pools().of(index) instanceof ServerPool pool) {
                 pool.loop.execute(
@@ -154,14 +154,10 @@ public final class ServerPool implements PoolFigures {
 
     /** Keeps a connection that is not in use; false when there are enough. */
     boolean offer(ServerConnection connection) {
-        Server config = server.config();
-        boolean allowed =
-                config.poolMaxConn() != 0
-                        && config.poolPurgeDelayMs() > 0
-                        && loop.sockets().allowsIdle();
+
         boolean firstOfItsWorth = (connection.isProven() ? proven() : idle()) == 0;
-        boolean wanted = firstOfItsWorth || need.surplus(idle()) < config.poolLowConn();
-        if (!allowed || !wanted || !server.idleConnections().tryIncrement(config.poolMaxConn())) {
+        boolean wanted = firstOfItsWorth || need.surplus(idle()) < server.config().poolLowConn();
+        if (!wanted || !loop.sockets().allowsIdle() || !server.admitIdle()) {
             return false;
         }
         kindOf(connection).add(connection);

@@ -117,7 +117,10 @@ abstract class ServerMultiplexer extends Multiplexer {
 
     @Override
     final void goAway(Http2Error error) {
-        writer().goAway(0, error);
+        // As HAProxy: a server opens no streams, so a close in order has nothing to tell it.
+        if (error != Http2Error.NO_ERROR) {
+            writer().goAway(0, error);
+        }
     }
 
     @Override

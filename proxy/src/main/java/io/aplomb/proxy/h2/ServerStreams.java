@@ -6,6 +6,7 @@ import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.proxy.runtime.LoopPools;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.stream.Stream;
@@ -186,7 +187,7 @@ public final class ServerStreams {
     }
 
     /** A connection that requests share, from its dial on. */
-    private final class Carrier extends ServerMultiplexer {
+    private final class Carrier extends ServerMultiplexer implements LoopPools.Multiplexed {
         private final Target target;
 
         /** With {@code http-reuse never}: the client with whom it stays, and ends. */
@@ -253,6 +254,10 @@ public final class ServerStreams {
             if (group != null && members(group).remove(this) && members(group).isEmpty()) {
                 groups.remove(group);
             }
+            if (isIdle()) {
+                target.server.pools().multiplexed().remove(this);
+                target.server.idleConnections().decrement();
+            }
             group = next;
             if (next != null) {
                 groups.computeIfAbsent(next, _ -> new LinkedHashSet<>()).add(this);
@@ -298,15 +303,36 @@ public final class ServerStreams {
             }
             Server config = target.server.config();
             Group idle = new Group(target, null, true);
-            int limit = config.poolMaxConn() < 0 ? MAX_IDLE : config.poolMaxConn();
-            if (members(idle).size() < limit
-                    && config.poolPurgeDelayMs() > 0
-                    && loop.sockets().allowsIdle()) {
+            boolean wanted = config.poolMaxConn() >= 0 || members(idle).size() < MAX_IDLE;
+            if (wanted
+                    && !target.server.backendRuntime().isRetired()
+                    && loop.sockets().allowsIdle()
+                    && target.server.admitIdle()) {
+                target.server.pools().multiplexed().add(this);
                 moveTo(idle);
                 loop.armIn(deadline, config.poolPurgeDelayMs());
             } else {
                 leave();
             }
+        }
+
+        private boolean isIdle() {
+            return group != null && group.idle;
+        }
+
+        @Override
+        public int loopIndex() {
+            return loop.index();
+        }
+
+        @Override
+        public void closeIfIdle() {
+            loop.execute(
+                    () -> {
+                        if (isIdle()) {
+                            timeIsOver();
+                        }
+                    });
         }
 
         /** Who still waits is not told: each has its own {@code timeout connect}. */

@@ -1,5 +1,7 @@
 package io.aplomb.proxy.runtime;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -9,6 +11,15 @@ import org.jspecify.annotations.Nullable;
 public final class LoopPools {
 
     private final AtomicReferenceArray<@Nullable PoolFigures> byLoop;
+    private final Set<Multiplexed> multiplexed = ConcurrentHashMap.newKeySet();
+
+    /** A connection of HTTP/2, which stays with its loop and is in no pool. */
+    public interface Multiplexed {
+        int loopIndex();
+
+        /** Any thread. */
+        void closeIfIdle();
+    }
 
     LoopPools(int loops) {
         byLoop = new AtomicReferenceArray<>(loops);
@@ -26,6 +37,23 @@ public final class LoopPools {
     /** On that loop, once. */
     public void enter(int loop, PoolFigures pool) {
         byLoop.set(loop, pool);
+    }
+
+    /** Those that have no streams; each adds and removes itself. */
+    public Set<Multiplexed> multiplexed() {
+        return multiplexed;
+    }
+
+    /** Idle connections that HAProxy calls safe. */
+    public int proven() {
+        return each(PoolFigures::proven).sum() + multiplexed.size();
+    }
+
+    /** Idle connections of each loop, in their order. */
+    public IntStream idle() {
+        int[] counts = each(PoolFigures::idle).toArray();
+        multiplexed.forEach(connection -> counts[connection.loopIndex()]++);
+        return IntStream.of(counts);
     }
 
     /** A figure for each loop, in their order. */

@@ -232,6 +232,14 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return idleConnections;
     }
 
+    /** Counts one more idle connection; false where its {@code pool-*} settings allow no more. */
+    public boolean admitIdle() {
+        Server settings = config();
+        return settings.poolMaxConn() != 0
+                && settings.poolPurgeDelayMs() > 0
+                && idleConnections().tryIncrement(settings.poolMaxConn());
+    }
+
     /** Open connections with a request, over all loops. */
     public Gauge usedConnections() {
         return usedConnections;

@@ -78,7 +78,7 @@ final class BackendReading {
 
     private static void connections(ServerRuntime server, StatsRow.Builder row) {
         int idle = server.idleConnections().current();
-        int proven = server.pools().each(PoolFigures::proven).sum();
+        int proven = server.pools().proven();
         row.put(Column.SRV_ICUR, idle)
                 .put(Column.IDLE_CONN_CUR, Math.max(0, idle - proven))
                 .put(Column.SAFE_CONN_CUR, proven)

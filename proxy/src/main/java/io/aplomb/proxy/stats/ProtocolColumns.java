@@ -4,6 +4,7 @@ import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.proxy.runtime.FrontendRuntime;
+import io.aplomb.proxy.runtime.PoolFigures;
 import io.aplomb.proxy.runtime.ServerRuntime;
 
 /** The columns {@code h1_*} and {@code h2_*} of frontends and backends. */
@@ -35,7 +36,7 @@ final class ProtocolColumns {
             long idle = 0;
             for (ServerRuntime server : backend.servers()) {
                 used += server.sessions().current();
-                idle += server.idleConnections().current();
+                idle += server.pools().each(PoolFigures::idle).sum();
             }
             row.put(Column.H1_OPEN_CONNECTIONS, idle + less(used, openHttp2Streams(counters)));
             long opened = counters.sum(Counter.CONNECTS);

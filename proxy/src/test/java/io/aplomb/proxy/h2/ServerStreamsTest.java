@@ -229,7 +229,6 @@ class ServerStreamsTest {
             Wire server = greeted(origin, "");
             answer(server, 1);
             client.expect("HTTP/1.1 204").close();
-            assertThat(Frames.await(server, Frames.GOAWAY)).endsWith(Frames.number(0));
             server.expectEnd();
         }
     }
