@@ -103,6 +103,7 @@ CONTENT_LENGTH_REPEATED_IN_REQUEST  | 400 | POST / HTTP/1.1~Host: a~Content-Leng
 CONTENT_LENGTH_CONFLICT             | 400 | POST / HTTP/1.1~Host: a~Content-Length: 5~Content-Length: 0~~hello
 CONTENT_LENGTH_CONFLICT_LIST        | 400 | POST / HTTP/1.1~Host: a~Content-Length: 5, 0~~hello
 TRANSFER_ENCODING_IN_HTTP_1_0       | 400 | POST / HTTP/1.0~Host: a~Transfer-Encoding: chunked~~0~~
+TRANSFER_ENCODING_IN_HTTP_1_0       | 413 | GET / HTTP/1.0~Host: a~Transfer-Encoding: chunked~~0~~
 TRANSFER_ENCODING_NOT_CHUNKED_LAST  | 400 | POST / HTTP/1.1~Host: a~Transfer-Encoding: identity~~
 TRANSFER_ENCODING_CHUNKED_REPEATED  | 400 | POST / HTTP/1.1~Host: a~Transfer-Encoding: chunked, chunked~~0~~
 TRANSFER_CODING_UNSUPPORTED         | 422 | POST / HTTP/1.1~Host: a~Transfer-Encoding: gzip, chunked~~0~~

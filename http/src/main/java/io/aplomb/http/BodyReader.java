@@ -76,9 +76,16 @@ public final class BodyReader {
         };
     }
 
-    /** What was found so far counts as in a dialect: see {@link HtxSizes}. */
-    public long countedBytes(Dialect dialect) {
-        return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY ? chunks.htxBytes() : taken;
+    /**
+     * What was found so far counts as in a dialect: see {@link HtxSizes}.
+     *
+     * @param majorVersion by which the message came: only in HTTP/1 do absent trailers have an end
+     *     mark
+     */
+    public long countedBytes(Dialect dialect, int majorVersion) {
+        return kind == BodyKind.CHUNKED && dialect == Dialect.HAPROXY
+                ? chunks.htxBytes(majorVersion == 1)
+                : taken;
     }
 
     /** The least length the payload can have by what is known so far, without framing. */

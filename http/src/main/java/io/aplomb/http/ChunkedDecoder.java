@@ -125,10 +125,10 @@ public final class ChunkedDecoder {
     }
 
     /** See {@link HtxSizes}; a trailer is taken to have one space after its colon. */
-    long htxBytes() {
+    long htxBytes(boolean alwaysMarksEnd) {
+        boolean marked = state == State.FINISHED && (alwaysMarksEnd || trailerCount > 0);
         // The CR of the last line stands for the end mark.
-        return payloadBytes
-                + (state == State.FINISHED ? trailerBytes - trailerCount * ": \r".length() : 0);
+        return payloadBytes + (marked ? trailerBytes - trailerCount * ": \r".length() : 0);
     }
 
     /** Payload bytes seen so far, without framing. */

@@ -19,6 +19,11 @@ final class HeadChecks {
         }
         if (found == null && (head.contentLength >= 0 || head.hasTransferEncoding())) {
             found = checkFraming(parser, head);
+            if (head.isRequest()
+                    && head.methodToken() == HttpMethod.CONNECT
+                    && head.contentLength != 0) {
+                dropFraming(head);
+            }
         }
         return found;
     }
@@ -112,6 +117,18 @@ final class HeadChecks {
             reduceLengths(head);
         }
         return null;
+    }
+
+    /**
+     * A CONNECT has no content (RFC 9110 section 9.3.6): what follows is for the tunnel. If that is
+     * refused, what was announced as a body must not be read as a request.
+     */
+    private static void dropFraming(HttpHead head) {
+        head.facts |= HttpHead.MUST_CLOSE;
+        head.facts &= ~(HttpHead.CHUNKED | HttpHead.TRANSFER_ENCODING);
+        head.contentLength = -1;
+        head.remove(FieldName.CONTENT_LENGTH);
+        head.remove(FieldName.TRANSFER_ENCODING);
     }
 
     private static @Nullable Violation checkTransferEncoding(HttpHead head) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.List;
 
 /** The handshakes that change a connection's protocol: RFC 9110 section 7.8, RFC 6455 section 4. */
 public final class Upgrades {
@@ -25,8 +26,23 @@ public final class Upgrades {
     }
 
     /** Whether it names HTTP/2 in clear text, whose tunnel would carry requests past all rules. */
-    public static boolean isH2c(HttpHead head) {
+    private static boolean isH2c(HttpHead head) {
         return ListValue.has(head, FieldName.UPGRADE, "h2c");
+    }
+
+    /** Takes {@code h2c} out of the protocols that a request offers; false if none is left. */
+    public static boolean withholdH2c(HttpHead request) {
+        if (isH2c(request)) {
+            List<String> others =
+                    ListValue.of(request, FieldName.UPGRADE).stream()
+                            .filter(
+                                    protocol ->
+                                            !protocol.isBlank()
+                                                    && !protocol.strip().equalsIgnoreCase("h2c"))
+                            .toList();
+            return !others.isEmpty() && request.set(FieldName.UPGRADE, String.join(", ", others));
+        }
+        return request.contains(FieldName.UPGRADE);
     }
 
     /** The protocol that a request likes best: HTTP/2 can name only one. */

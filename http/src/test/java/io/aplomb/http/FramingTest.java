@@ -47,7 +47,7 @@ class FramingTest {
         assertThat(body.isCompleteAtClose()).isFalse();
         assertThat(body.scan(bytes("!!GET /"))).isEqualTo(2);
         assertThat(body.isFinished()).isTrue();
-        assertThat(body.countedBytes(Dialect.HAPROXY)).isEqualTo(7);
+        assertThat(body.countedBytes(Dialect.HAPROXY, 1)).isEqualTo(7);
         assertThat(body.scan(bytes("GET /"))).isZero();
     }
 

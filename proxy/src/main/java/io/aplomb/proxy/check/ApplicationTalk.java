@@ -5,7 +5,6 @@ import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.proxy.fcgi.WholeExchange;
 import io.aplomb.sample.SampleContext;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 /** One request of a check to an application that speaks FastCGI, told as one of HTTP/1.1. */
 final class ApplicationTalk implements Talk {
@@ -54,7 +53,7 @@ final class ApplicationTalk implements Talk {
             exchange.read(buffer, count);
             total += count;
         }
-        return exchange.answer(TimeUnit.MILLISECONDS.toSeconds(System.currentTimeMillis()));
+        return exchange.answer();
     }
 
     @Override

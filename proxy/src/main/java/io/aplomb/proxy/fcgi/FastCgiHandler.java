@@ -9,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +22,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
             "HTTP/1.1 411 Length Required\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
 
     private final HeadLimits limits;
-    private final LongSupplier nowS;
+
     private final Consumer<String> errors;
     private final RecordReader reader = new RecordReader();
     private @Nullable RequestRecords request;
@@ -33,12 +32,11 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
     private boolean busy;
 
     /**
-     * @param nowS the clock, in seconds since 1970
      * @param errors takes the lines of the application's standard error
      */
-    public FastCgiHandler(HeadLimits limits, LongSupplier nowS, Consumer<String> errors) {
+    public FastCgiHandler(HeadLimits limits, Consumer<String> errors) {
         this.limits = limits;
-        this.nowS = nowS;
+
         this.errors = errors;
     }
 
@@ -100,6 +98,14 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     // ---- the response
 
+    /**
+     * Whether the length or the chunks of the present response were declared here, not by the
+     * application.
+     */
+    public boolean hasAddedFraming() {
+        return response != null && response.hasAddedFraming();
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
         ByteBuf in = (ByteBuf) message;
@@ -136,7 +142,7 @@ public final class FastCgiHandler extends ChannelDuplexHandler {
 
     /** What is passed on may end the exchange, and begin another one on this connection. */
     private void passOn(ChannelHandlerContext ctx, ResponseText answer, boolean ended) {
-        ByteBuf out = answer.next(ended, nowS.getAsLong());
+        ByteBuf out = answer.next(ended);
         boolean over = answer.endsWithConnection();
         if (out != null) {
             ctx.fireChannelRead(out);

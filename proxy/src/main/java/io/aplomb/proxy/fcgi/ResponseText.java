@@ -6,7 +6,6 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HeadParser;
-import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.http.StatusText;
@@ -51,6 +50,7 @@ final class ResponseText {
     private long left;
 
     private boolean endsWithConnection;
+    private boolean addedFraming;
 
     /** How far an answer is, and how its body is told to end. */
     private enum Form {
@@ -85,6 +85,7 @@ final class ResponseText {
         keeps = mayKeep;
         form = Form.HEAD;
         endsWithConnection = false;
+        addedFraming = false;
         parser.reset();
         pending = allocator.ioBuffer().writeBytes(FIRST_LINE);
         growing = true;
@@ -124,6 +125,10 @@ final class ResponseText {
         return endsWithConnection;
     }
 
+    boolean hasAddedFraming() {
+        return addedFraming;
+    }
+
     void release() {
         if (pending != null) {
             pending.release();
@@ -136,10 +141,9 @@ final class ResponseText {
      * What can be passed on of all that was taken.
      *
      * @param ended whether that was all
-     * @param nowS seconds since 1970, for an answer that does not tell when it was made
      * @return null for nothing; {@link #MALFORMED} for an answer that is none
      */
-    @Nullable ByteBuf next(boolean ended, long nowS) {
+    @Nullable ByteBuf next(boolean ended) {
         ByteBuf in = pending == null ? Unpooled.EMPTY_BUFFER : pending;
         return switch (form) {
             case DONE -> null;
@@ -148,7 +152,7 @@ final class ResponseText {
                     switch (parser.parse(in, head)) {
                         case NEED_MORE -> ended ? malformed() : null;
                         case ERROR -> malformed();
-                        case COMPLETE -> hasStatus() ? first(in, ended, nowS) : malformed();
+                        case COMPLETE -> hasStatus() ? first(in, ended) : malformed();
                     };
         };
     }
@@ -159,8 +163,8 @@ final class ResponseText {
         return ByteBufUtil.writeAscii(allocator, MALFORMED);
     }
 
-    private @Nullable ByteBuf first(ByteBuf in, boolean ended, long nowS) {
-        frame(in, ended, nowS);
+    private @Nullable ByteBuf first(ByteBuf in, boolean ended) {
+        frame(in, ended);
         ByteBuf out = allocator.ioBuffer(head.encodedBytes() + in.readableBytes());
         head.encodeTo(out);
         return body(in, ended, out);
@@ -180,10 +184,11 @@ final class ResponseText {
         return status > 0 && head.setStatus(status, reason);
     }
 
-    private void frame(ByteBuf in, boolean ended, long nowS) {
+    private void frame(ByteBuf in, boolean ended) {
         head.remove(FieldName.CONNECTION);
         head.remove(FieldName.KEEP_ALIVE);
         BodyKind kind = Framing.ofResponse(head, method);
+        addedFraming = kind == BodyKind.UNTIL_CLOSE && !head.hasTransferEncoding();
         if (kind == BodyKind.NONE) {
             left = 0;
             form = Form.LENGTH;
@@ -201,9 +206,7 @@ final class ResponseText {
             form = Form.CHUNKS;
             head.add(FieldName.TRANSFER_ENCODING, "chunked");
         }
-        if (!head.contains(FieldName.DATE)) {
-            head.add(FieldName.DATE, HttpDate.imfFixdate(nowS));
-        }
+
         if (!keeps) {
             head.add(FieldName.CONNECTION, "close");
         }

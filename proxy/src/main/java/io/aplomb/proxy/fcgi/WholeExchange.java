@@ -59,13 +59,9 @@ public final class WholeExchange implements AutoCloseable {
         return over;
     }
 
-    /**
-     * The answer as far as it came, as a response of HTTP/1.1.
-     *
-     * @param nowS seconds since 1970
-     */
-    public byte[] answer(long nowS) {
-        ByteBuf text = response.next(true, nowS);
+    /** The answer as far as it came, as a response of HTTP/1.1. */
+    public byte[] answer() {
+        ByteBuf text = response.next(true);
         if (text == null) {
             return new byte[0];
         }

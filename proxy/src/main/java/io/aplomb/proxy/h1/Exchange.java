@@ -401,9 +401,10 @@ final class Exchange implements Dispatch.Owner {
                 }
             }
             case AWAITING_RESPONSE -> {
-                if (upload.isCut(client)) {
+                boolean cut = upload.isCut(client);
+                if (cut && request().majorVersion() == 1) {
                     endGone(ErrorKind.CLIENT_ABORTED);
-                } else if (stream.backendConfig().http().abortOnClose()) {
+                } else if (cut || stream.backendConfig().http().abortOnClose()) {
                     answer(ErrorKind.RESPONSE_ABORTED);
                 }
             }
@@ -597,16 +598,6 @@ final class Exchange implements Dispatch.Owner {
 
     void serverEnded() {
         download.serverEnded();
-    }
-
-    /** A tunnel's server has finished: the client hears of it after the last bytes. */
-    void tunnelServerEnded() {
-        if (client.inputEnded() && !server().isFinishing()) {
-            download.finished();
-        } else {
-            client.finishSending();
-            armTimers();
-        }
     }
 
     // ---- what the download reports

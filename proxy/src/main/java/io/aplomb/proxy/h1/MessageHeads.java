@@ -9,6 +9,7 @@ import io.aplomb.http.Framing;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.ListValue;
 import io.aplomb.http.Upgrades;
+import io.aplomb.http.Violation;
 import io.aplomb.model.proxy.GlobalSettings;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.runtime.ServerRuntime;
@@ -32,15 +33,27 @@ final class MessageHeads {
         if (request.majorVersion() == 1 && Upgrades.lacksKey(request)) {
             return 400;
         }
-        // Servers of HTTP/1.0 may take such a body for the next request.
-        boolean ambiguous =
-                request.minorVersion() == 0
+        return request.minorVersion() == 0
                         && request.contentLength() > 0
-                        && switch (request.methodToken()) {
-                            case GET, HEAD, DELETE -> true;
-                            default -> false;
-                        };
-        return ambiguous && !allowances(stream).payloadWithAnyMethod() ? 413 : 0;
+                        && forbidsBody(request, stream)
+                ? 413
+                : 0;
+    }
+
+    /** The status by which a malformed request is refused. */
+    static int refusal(Violation violation, Stream stream) {
+        return violation == Violation.TRANSFER_ENCODING_IN_HTTP_1_0
+                        && forbidsBody(stream.requestBuffer(), stream)
+                ? 413
+                : violation.status();
+    }
+
+    /** Whether a server of HTTP/1.0 may take its body for the next request. */
+    private static boolean forbidsBody(HttpHead request, Stream stream) {
+        return switch (request.methodToken()) {
+            case GET, HEAD, DELETE -> !allowances(stream).payloadWithAnyMethod();
+            default -> false;
+        };
     }
 
     private static GlobalSettings.Http1 allowances(Stream stream) {
@@ -61,8 +74,7 @@ final class MessageHeads {
      */
     static void forServer(HttpHead head, boolean keep) {
         // A rule may have taken the field away.
-        boolean upgrade =
-                head.isUpgrade() && head.contains(FieldName.UPGRADE) && !Upgrades.isH2c(head);
+        boolean upgrade = head.isUpgrade() && Upgrades.withholdH2c(head);
         boolean ends = head.dialect() == Dialect.RFC;
         String option = upgrade && ends ? head.firstValue(FieldName.CONNECTION) : "";
         HopFields.sent(head);
@@ -145,7 +157,7 @@ final class MessageHeads {
     }
 
     /** RFC 9110 section 8.6 and RFC 9112 section 6.1 forbid these fields with 1xx and 204. */
-    private static void removeFraming(HttpHead head) {
+    static void removeFraming(HttpHead head) {
         head.remove(FieldName.CONTENT_LENGTH);
         head.remove(FieldName.TRANSFER_ENCODING);
     }

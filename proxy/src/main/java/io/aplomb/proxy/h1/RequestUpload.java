@@ -130,7 +130,8 @@ final class RequestUpload {
 
     /** Counts what was taken of the body since the last time. */
     void count(Stream stream) {
-        long all = body.countedBytes(stream.requestBuffer().dialect());
+        HttpHead head = stream.requestBuffer();
+        long all = body.countedBytes(head.dialect(), head.majorVersion());
         stream.figures().addFromClient(all - countedBytes);
         countedBytes = all;
     }

@@ -9,6 +9,7 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
 import io.aplomb.http.Upgrades;
 import io.aplomb.model.proxy.RetryCondition;
 import io.aplomb.proxy.cache.BodyRecorder;
@@ -75,10 +76,13 @@ final class ResponseDownload {
     /** Stands in for the server after a hit in a cache. */
     private @Nullable CachedDownload cached;
 
-    /** The server was asked to close. */
+    /** The server was asked to close, or has said in a 1xx that it will. */
     private boolean closeAsked;
 
-    /** The response has gone out whole, and the request still comes. */
+    /**
+     * The response has gone out whole, and the request or the end of the server's stream still
+     * comes.
+     */
     private boolean early;
 
     private boolean serverKeeps;
@@ -221,6 +225,7 @@ final class ResponseDownload {
     private boolean headComplete(ServerConnection server, ByteBuf in) {
         int status = head.status();
         if (status < 200 && status != SWITCHING_PROTOCOLS) {
+            closeAsked |= head.hasCloseOption();
             countAnswer();
             forwardInterim();
             server.releaseConsumedInput();
@@ -303,6 +308,7 @@ final class ResponseDownload {
             server.bindToClient();
             stream.bindToServer();
         }
+        server.beforeRules(head);
         HopFields.received(head);
         stream.figures().countHead(head);
         countBody(Math.min(in.readableBytes(), Math.max(0, body.remainingBytes())));
@@ -426,6 +432,7 @@ final class ResponseDownload {
 
     private void forwardHead(ServerConnection server, ByteBuf in, BodyKind kind) {
         int clientMinor = clientMinorVersion();
+        server.afterRules(head, stream);
         stream.figures().status(head.status());
 
         discarding = stream.ruleState().hasActed() && MessageHeads.reframe(head, kind, stream);
@@ -440,8 +447,7 @@ final class ResponseDownload {
         }
         clientKeeps =
                 exchange.keepsClient()
-                        && kind != BodyKind.UNTIL_CLOSE
-                        && !unchunking
+                        && !endsByClose()
                         && !MessageHeads.isClosedByRule(head, stream);
         if (kind != BodyKind.TUNNEL || head.status() == SWITCHING_PROTOCOLS) {
             MessageHeads.forClient(head, clientKeeps, clientMinor);
@@ -453,7 +459,10 @@ final class ResponseDownload {
         stream.figures().headFollows(head.encodedBytes());
         exchange.session().services().begun(stream);
         exchange.responseBegins();
-        if (head.majorVersion() == 2 && !discarding) {
+        if (discarding) {
+            StreamChannel.skipBody(exchange.client().channel());
+        }
+        if (head.majorVersion() == 2) {
             StreamChannel.relay(server.channel(), exchange.client().channel());
         }
         int extra = Math.min(in.readableBytes(), COPY_LIMIT_BYTES);
@@ -464,6 +473,11 @@ final class ResponseDownload {
         if (kind == BodyKind.TUNNEL && !over) {
             exchange.becomeTunnel();
         }
+    }
+
+    /** Whether only the end of its connection tells the client that the response is over. */
+    private boolean endsByClose() {
+        return unchunking || body.kind() == BodyKind.UNTIL_CLOSE || body.kind() == BodyKind.TUNNEL;
     }
 
     private int clientMinorVersion() {
@@ -547,7 +561,8 @@ final class ResponseDownload {
     }
 
     private void countBody(long unreadBytes) {
-        stream.figures().countBody(body.countedBytes(Dialect.HAPROXY) + unreadBytes);
+        stream.figures()
+                .countBody(body.countedBytes(Dialect.HAPROXY, head.majorVersion()) + unreadBytes);
     }
 
     /** Counts what was consumed from that index on, and shows it to the caches that store it. */
@@ -588,33 +603,43 @@ final class ResponseDownload {
         exchange.answer(ErrorKind.BAD_RESPONSE_BODY);
     }
 
-    /** The whole response went out, or a tunnel ended on both sides. */
-    void finished() {
+    /** The whole response went out, or a tunnel has ended. */
+    private void finished() {
         over = true;
         ServerConnection server = exchange.server();
-        early =
-                clientKeeps
-                        && (!exchange.upload().isFinished() || server.hasUnsent())
-                        && body.kind() != BodyKind.TUNNEL
-                        && server.isQuiet()
-                        && !exchange.upload().isCut(exchange.client());
-        if (early) {
-            // The server may take the rest of the body for a request, and the next one for its end.
-            server.makePrivate();
+        if (exchange.upload().isCut(exchange.client())) {
+            ErrorKind.CLIENT_ABORTED.record(stream);
+        } else if (awaitUpload(server) || awaitEndOfStream(server)) {
+            early = true;
             server.resumeReading();
-            if (exchange.upload().isFinished()) {
-                server.whenSent(this::endsWithUpload);
-            }
             exchange.armTimers();
             return;
         }
-
         exchange.responseDone(serverKeeps, clientKeeps);
     }
 
+    /** Whether the server has answered early, and gets the rest of the request. */
+    private boolean awaitUpload(ServerConnection server) {
+        boolean received = exchange.upload().isFinished();
+        boolean goesOn = received ? server.hasUnsent() : mayOutlast(stream.requestBuffer());
+        if (!goesOn || endsByClose() || !server.isQuiet()) {
+            return false;
+        }
+        // The server may take the rest of the body for a request, and the next one for its end.
+        server.makePrivate();
+        if (received) {
+            server.whenSent(this::endsWithUpload);
+        }
+        return true;
+    }
+
+    private boolean awaitEndOfStream(ServerConnection server) {
+        return head.majorVersion() == 2 && StreamChannel.awaitEnd(server.channel(), this::finished);
+    }
+
     /**
-     * Whether the request's body may go on after the response, so that both connections can be
-     * kept. A client that waits for 100 may never send it (RFC 9110 section 10.1.1).
+     * Whether the request's body may go on after the response. A client that waits for 100 and is
+     * refused will hardly send it (RFC 9110 section 10.1.1).
      */
     boolean mayOutlast(HttpHead request) {
         if (isFromCache()) {
@@ -622,11 +647,11 @@ final class ResponseDownload {
         }
         ServerConnection server = exchange.server();
         return request.dialect() == Dialect.HAPROXY
-                && !request.expectsContinue()
+                && !(request.expectsContinue() && head.status() >= 300)
                 && ServerLease.applicationOf(server.server()) == null;
     }
 
-    /** Whether only the request's body is still to pass. */
+    /** Whether the response has gone out whole, and the exchange goes on. */
     boolean isEarly() {
         return early;
     }
@@ -664,7 +689,7 @@ final class ResponseDownload {
         if (!headDone) {
             endedBeforeHead();
         } else if (body.kind() == BodyKind.TUNNEL) {
-            exchange.tunnelServerEnded();
+            tunnelEnded(server);
         } else if (body.isCompleteAtClose()) {
             serverKeeps = false;
             finished();
@@ -673,6 +698,20 @@ final class ResponseDownload {
             exchange.answer(ErrorKind.SERVER_ABORTED);
         }
         exchange.client().flush();
+    }
+
+    /**
+     * As in HAProxy, an upgrade ends with its server; after CONNECT the client may go on sending.
+     */
+    private void tunnelEnded(ServerConnection server) {
+        ClientConnection client = exchange.client();
+        boolean upgraded = stream.requestBuffer().methodToken() != HttpMethod.CONNECT;
+        if (client.inputEnded() ? !server.isFinishing() : upgraded && !server.hasUnsent()) {
+            finished();
+        } else {
+            client.finishSending();
+            exchange.armTimers();
+        }
     }
 
     private void endedBeforeHead() {

@@ -2,9 +2,12 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.base.Check;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
+import io.aplomb.http.HttpDate;
 import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.FastCgiApp;
+import io.aplomb.proxy.fcgi.FastCgiHandler;
 import io.aplomb.proxy.fcgi.FastCgiRequest;
 import io.aplomb.proxy.h2.StreamChannel;
 import io.aplomb.proxy.h2.StreamRequest;
@@ -27,11 +30,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -85,7 +88,7 @@ final class ServerConnection extends ServerHandler {
     private boolean authenticated;
 
     /** Speaks to the server where that does not speak HTTP/1.1. */
-    private @Nullable ChannelHandler interpreter;
+    private @Nullable FastCgiHandler interpreter;
 
     ServerConnection(ServerPool pool, @Nullable String sharingKey, Exchange exchange) {
         this.server = pool.server();
@@ -282,8 +285,29 @@ final class ServerConnection extends ServerHandler {
     }
 
     /** What is written and read goes through a handler; before it is dialled. */
-    void speakThrough(ChannelHandler handler) {
+    void speakThrough(FastCgiHandler handler) {
         interpreter = handler;
+    }
+
+    /** Rules see a response as an application has made it. */
+    void beforeRules(HttpHead response) {
+        if (interpreter != null && interpreter.hasAddedFraming()) {
+            MessageHeads.removeFraming(response);
+        }
+    }
+
+    /** Adds what an application leaves to its web server: RFC 3875 section 6.2.1. */
+    void afterRules(HttpHead response, Stream stream) {
+        if (interpreter == null) {
+            return;
+        }
+        if (!response.contains(FieldName.DATE)) {
+            long nowS = TimeUnit.MICROSECONDS.toSeconds(stream.world().wallClockUs());
+            response.add(FieldName.DATE, HttpDate.imfFixdate(nowS));
+        }
+        if (interpreter.hasAddedFraming()) {
+            Framing.restoreFields(response);
+        }
     }
 
     @Override

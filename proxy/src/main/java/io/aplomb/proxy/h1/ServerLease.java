@@ -3,9 +3,11 @@ package io.aplomb.proxy.h1;
 import io.aplomb.model.proxy.BackendPart.HttpReuse;
 import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.proxy.fcgi.FastCgiHandler;
+import io.aplomb.proxy.fcgi.FastCgiRequest;
 import io.aplomb.proxy.h2.ServerStreams;
 import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionContext;
@@ -13,7 +15,6 @@ import io.aplomb.proxy.session.SessionServices;
 import io.aplomb.proxy.session.SessionView;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.upstream.Dialer;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The server connection an exchange has for its request: taken idle or dialled, and given back. */
@@ -88,6 +89,12 @@ final class ServerLease {
      * at once.
      */
     void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
+        FastCgiApp application = applicationOf(target);
+        if (application != null
+                && !FastCgiRequest.isPossible(application, stream.requestBuffer())) {
+            exchange.answer(ErrorKind.NO_SCRIPT);
+            return;
+        }
         ServerPool pool = ServerPool.of(target, loop);
         String key = Dialer.sharingKey(target, stream);
         reused = false;
@@ -188,10 +195,7 @@ final class ServerLease {
     private FastCgiHandler interpreter(FastCgiApp application) {
         SessionServices services = session.services();
         return new FastCgiHandler(
-                session.headLimits(),
-                // Not the clock of this loop: the connection may move to another.
-                () -> Instant.now().getEpochSecond(),
-                line -> services.applicationError(application, line));
+                session.headLimits(), line -> services.applicationError(application, line));
     }
 
     /** The dial failed; the connection is gone. */

@@ -22,7 +22,7 @@ final class UnfinishedRequest {
 
     /** It is none of HTTP. */
     void malformed(@Nullable Violation violation) {
-        refused(violation == null ? 400 : violation.status());
+        refused(violation == null ? 400 : MessageHeads.refusal(violation, stream));
     }
 
     /** It gets this status; a stream of HTTP/2 is reset instead (RFC 9113 section 8.1.1). */

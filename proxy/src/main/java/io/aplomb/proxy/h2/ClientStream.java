@@ -18,6 +18,7 @@ final class ClientStream extends FramedStream {
     private HttpMethod method = HttpMethod.OTHER;
     private boolean rejected;
     private boolean schemeHttp;
+    private boolean bodySkipped;
 
     /** The request has no form in HTTP/1.1: its handler gets none of its bytes. */
     private boolean unfit;
@@ -100,6 +101,18 @@ final class ClientStream extends FramedStream {
             case REUSABLE -> release();
         }
         return true;
+    }
+
+    void skipBody() {
+        bodySkipped = true;
+    }
+
+    @Override
+    boolean holdsEnd() {
+        FramedStream source = source();
+        return source == null
+                ? bodySkipped
+                : source.isEndDue() || (bodySkipped && !relaysHeadOnly());
     }
 
     /** Each head is written whole. False if they have to wait. */

@@ -102,7 +102,10 @@ final class FieldEncoder {
             field(STATUS_200, Integer.toString(head.status()));
         }
         for (int i = 0; i < head.fieldCount(); i++) {
-            field(head, i);
+            // RFC 9113 section 8.2.2 allows it in requests only.
+            if (!head.nameEquals(i, FieldName.TE)) {
+                field(head, i);
+            }
         }
     }
 

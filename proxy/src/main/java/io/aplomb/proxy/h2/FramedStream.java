@@ -62,7 +62,21 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     abstract boolean send(Object message);
 
     /** Whether the handler may see the incoming text now. */
-    abstract boolean mayDeliver();
+    boolean mayDeliver() {
+        return true;
+    }
+
+    /**
+     * Whether its message is whole in the form of HTTP/1.1, and END_STREAM is worth waiting for.
+     */
+    boolean isEndDue() {
+        return !closed && incoming.lacksOnlyEnd();
+    }
+
+    /** Whether our direction stays open though the message is whole. */
+    boolean holdsEnd() {
+        return false;
+    }
 
     /** Tells the handler that the stream has ended before its time. */
     abstract void onAborted();
@@ -226,7 +240,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     }
 
     /** Gives the handler what has come, unless it has paused, and the peer credit for it. */
-    final void deliver() {
+    void deliver() {
         if (!channel.isReading() || !mayDeliver()) {
             return;
         }
@@ -265,7 +279,7 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
         outgoing.begin(kind, lengthBytes, Compliance.RELAXED);
         outgoing.keepTrailers();
         boolean endedLater = source != null && source.incoming.isEnded() && !source.endedWithHead;
-        endSent = kind == BodyKind.NONE && !endedLater;
+        endSent = kind == BodyKind.NONE && !endedLater && !holdsEnd();
         connection.writer().headers(id, connection.encoder(), endSent);
         if (kind == BodyKind.TUNNEL && endedWithHead) {
             // Told before the tunnel was there, the handler would have given the request up.
@@ -305,9 +319,8 @@ abstract sealed class FramedStream permits ClientStream, ServerStream {
     }
 
     private void endIfComplete() {
-        boolean trailersMayCome =
-                source != null && !source.closed && source.incoming.lacksOnlyEnd();
-        if (outgoing.isFinished() && !trailersMayCome) {
+        boolean trailersMayCome = source != null && source.isEndDue();
+        if (outgoing.isFinished() && !trailersMayCome && !holdsEnd()) {
             sendEnd();
         }
     }

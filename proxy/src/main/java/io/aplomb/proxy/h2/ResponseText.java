@@ -55,7 +55,7 @@ final class ResponseText {
     /** The same for a 2xx that stands for 101, with the lines of {@link #agreementTo}. */
     static void writeAgreement(FieldBlock fields, String agreement, ByteBuf out) {
         ByteBufUtil.writeAscii(out, "HTTP/1.1 101 \r\n");
-        fields.writeLines(ACCEPT, out);
+        fields.writeLines(agreement.contains(ACCEPT) ? ACCEPT : null, out);
         ByteBufUtil.writeAscii(out, agreement);
     }
 

@@ -20,6 +20,8 @@ final class ServerStream extends FramedStream {
     /** The fields that are added to a 2xx to an upgrade; null for other requests. */
     private @Nullable String agreement;
 
+    private @Nullable Runnable afterEnd;
+
     ServerStream(ServerMultiplexer connection, StreamChannel channel) {
         super(connection, channel);
         this.connection = connection;
@@ -79,10 +81,27 @@ final class ServerStream extends FramedStream {
         return true;
     }
 
-    /** With the last byte of a length the handler would close the stream, before its trailers. */
+    /** A proxy that has turned HEAD into GET ends the stream when it has passed over the body. */
     @Override
-    boolean mayDeliver() {
-        return isClosed() || !incoming().lacksOnlyEnd();
+    boolean isEndDue() {
+        return super.isEndDue()
+                || (method == HttpMethod.HEAD && !isClosed() && !incoming().isEnded());
+    }
+
+    /** See {@link StreamChannel#awaitEnd}. */
+    boolean awaitEnd(Runnable task) {
+        afterEnd = isEndDue() ? task : null;
+        return afterEnd != null;
+    }
+
+    @Override
+    void deliver() {
+        super.deliver();
+        Runnable task = afterEnd;
+        if (task != null && incoming().isEnded() && channel().isOpen()) {
+            afterEnd = null;
+            task.run();
+        }
     }
 
     // ---- the end
@@ -96,8 +115,9 @@ final class ServerStream extends FramedStream {
 
     @Override
     void onAbandoned() {
-        if (method == HttpMethod.CONNECT && incoming().isEnded() && !incoming().isTunnel()) {
-            sendEnd(); // of a tunnel that was refused
+        boolean endsWithServer = agreement != null || !incoming().isTunnel();
+        if (method == HttpMethod.CONNECT && incoming().isEnded() && endsWithServer) {
+            sendEnd(); // of an upgrade, or of a tunnel that was refused
         }
         reset(Http2Error.CANCEL);
     }

@@ -52,6 +52,28 @@ public final class StreamChannel extends VirtualChannel {
         }
     }
 
+    /**
+     * Says that the next response has a body which the client does not get. A stream then ends with
+     * the exchange, not with the head, so that the next request finds the server's connection free.
+     */
+    public static void skipBody(Channel channel) {
+        if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {
+            client.skipBody();
+        }
+    }
+
+    /**
+     * After a whole response: runs a task when the server has ended the stream too, maybe with
+     * trailers.
+     *
+     * @return false if there is nothing to wait for; the task is not run then
+     */
+    public static boolean awaitEnd(Channel channel, Runnable task) {
+        return channel instanceof StreamChannel own
+                && own.stream instanceof ServerStream server
+                && server.awaitEnd(task);
+    }
+
     /** {@code reject}: if the channel is a client's stream, its close ends the whole connection. */
     public static void rejectOnClose(Channel channel) {
         if (channel instanceof StreamChannel own && own.stream instanceof ClientStream client) {

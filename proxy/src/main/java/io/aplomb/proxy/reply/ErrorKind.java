@@ -70,6 +70,8 @@ public enum ErrorKind {
     SERVER_CAME_UP(-1, Cause.UP, Phase.NONE, Side.NOBODY),
     /** {@code shutdown session}. */
     KILLED(-1, Cause.KILLED, Phase.NONE, Side.NOBODY),
+    /** The path names no script that a FastCGI application could be asked for. */
+    NO_SCRIPT(500, Cause.INTERNAL, Phase.HEADERS, Side.PROXY),
     /** A bug or a limit of the proxy itself. */
     INTERNAL(500, Cause.INTERNAL, Phase.REQUEST, Side.PROXY);
 

@@ -48,14 +48,14 @@ final class Wire {
         Framing.restore(head, FieldName.CONTENT_LENGTH, length);
         Framing.restore(head, FieldName.TRANSFER_ENCODING, coding);
         stream.figures().countHead(head);
-        boolean keeps = keep && !closes(head);
+        boolean keeps = keep && !closes(head) && head.status() != 101;
         boolean oldRequest = request != null && request.minorVersion() == 0;
-        if (!keeps && head.minorVersion() > 0) {
+        if (!keeps && head.minorVersion() > 0 && head.status() != 101) {
             head.set(ConfiguredNames.field("connection"), "close");
         } else if (keeps && (head.minorVersion() == 0 || oldRequest)) {
             head.set(ConfiguredNames.field("connection"), "keep-alive");
         }
-        if (head.status() == 204) {
+        if (head.status() < 200 || head.status() == 204) {
             head.remove(FieldName.CONTENT_LENGTH);
         }
         if (stream.frontendConfig().http().adjustsCaseForClient()) {

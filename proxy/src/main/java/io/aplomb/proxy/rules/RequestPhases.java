@@ -4,7 +4,6 @@ import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
 import io.aplomb.model.proxy.Captures;
-import io.aplomb.model.proxy.FastCgiApp;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.Monitor;
 import io.aplomb.model.proxy.Proxy;
@@ -15,7 +14,6 @@ import io.aplomb.model.proxy.UniqueId;
 import io.aplomb.model.proxy.UseBackend;
 import io.aplomb.model.proxy.UseServer;
 import io.aplomb.proxy.auth.StatsAccounts;
-import io.aplomb.proxy.fcgi.FastCgiRequest;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.persist.CookieCapture;
 import io.aplomb.proxy.persist.PersistExceptions;
@@ -124,11 +122,8 @@ public final class RequestPhases {
         useServer(backend, stream);
         CookieCapture.ofRequest(request, stream);
         RequestCookies.examine(request, backend, stream);
-        FastCgiApp application = backend.part().fastCgi();
-        boolean done =
-                addUniqueId(request, stream)
-                        && AddressHeaders.add(request, stream)
-                        && (application == null || FastCgiRequest.isPossible(application, request));
+
+        boolean done = addUniqueId(request, stream) && AddressHeaders.add(request, stream);
         StickRules.onRequest(backend, stream);
 
         return done ? Verdict.Plain.CONTINUE : ended(Verdict.Plain.FAILED, stream);

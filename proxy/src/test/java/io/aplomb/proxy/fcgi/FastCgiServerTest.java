@@ -25,6 +25,7 @@ class FastCgiServerTest {
                 backend b
                     use-fcgi-app app
                     http-response set-header X-Root %%[fcgi.docroot]/%%[fcgi.index]
+                    http-response set-header X-Seen %%[res.hdr_names]
                     server s 127.0.0.1:%d proto fcgi pool-purge-delay 60s
                 fcgi-app app
                     docroot /srv
@@ -81,6 +82,32 @@ class FastCgiServerTest {
                     .contains(record(Records.STDIN, 2, "body"));
             answer(application, 2, "\r\nsecond");
             assertThat(client.readMessage()).endsWith("second");
+        }
+    }
+
+    @Test
+    void dateAndLength_areAddedAfterTheRules() {
+        try (ScriptedServer listening = ScriptedServer.listening();
+                RunningProxy proxy = before(listening);
+                Wire client = proxy.connect("f")) {
+            client.send(GET);
+            Wire application = listening.accept();
+            readRequest(application, 1);
+            answer(application, 1, "A: b\r\n\r\nhi");
+            assertThat(client.readMessage())
+                    .contains("x-seen: a,x-root\r\ndate: ")
+                    .endsWith(" GMT\r\ncontent-length: 2\r\n\r\nhi");
+        }
+    }
+
+    @Test
+    void path_thatCannotBeDecoded_isAnInternalError() {
+        try (ScriptedServer listening = ScriptedServer.listening();
+                RunningProxy proxy = before(listening);
+                Wire client = proxy.connect("f")) {
+            client.send("GET /%zz HTTP/1.1\r\nHost: h\r\n\r\n");
+            assertThat(client.readHead()).startsWith("HTTP/1.1 500 ");
+            assertThat(proxy.nextLog()).isEqualTo("500 IH-- 0 b/s");
         }
     }
 

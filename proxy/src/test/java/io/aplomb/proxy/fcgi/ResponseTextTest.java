@@ -15,14 +15,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ResponseTextTest {
 
-    private static final String DATE = "Date: Thu, 01 Jan 1970 00:00:00 GMT\r\n";
-
     private final ResponseText response =
             new ResponseText(UnpooledByteBufAllocator.DEFAULT, HeadLimits.DEFAULT);
 
     private String next(String text, boolean ended) {
         response.take(Unpooled.copiedBuffer(text, StandardCharsets.ISO_8859_1));
-        ByteBuf out = response.next(ended, 0);
+        ByteBuf out = response.next(ended);
         return out == null ? "" : out.toString(StandardCharsets.ISO_8859_1);
     }
 
@@ -42,7 +40,7 @@ class ResponseTextTest {
         assertThat(whole(HttpMethod.GET, fields + "\r\n\r\nhi"))
                 .startsWith("HTTP/1.1 " + status + "\r\n")
                 .doesNotContain("Status:")
-                .endsWith("Content-Length: 2\r\n" + DATE + "\r\nhi");
+                .endsWith("Content-Length: 2\r\n\r\nhi");
     }
 
     @Test
@@ -52,7 +50,6 @@ class ResponseTextTest {
         assertThat(next("\none", false))
                 .isEqualTo(
                         "HTTP/1.1 200 OK\r\nA: b\r\nTransfer-Encoding: chunked\r\n"
-                                + DATE
                                 + "\r\n3\r\none\r\n");
         assertThat(next("two", false)).isEqualTo("3\r\ntwo\r\n");
         assertThat(next("", true)).isEqualTo("0\r\n\r\n");

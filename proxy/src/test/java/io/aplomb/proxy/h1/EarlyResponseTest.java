@@ -82,7 +82,7 @@ class EarlyResponseTest {
 
     private void expectBody(Wire server, int bytes) throws Exception {
         assertThat(server.readToEnd().length()).isEqualTo(bytes);
-        assertThat(proxy.nextLog()).startsWith("204 --");
+        assertThat(proxy.nextLog()).startsWith(bytes == BODY_BYTES ? "204 --" : "204 CD");
         Patience.await(
                 "the client's place is free",
                 () -> proxy.frontend("f").openConnections().current() == 0,

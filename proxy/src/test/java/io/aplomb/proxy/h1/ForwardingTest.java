@@ -234,6 +234,29 @@ class ForwardingTest {
     }
 
     @Test
+    void upgrade_offeringH2cAmongOthers_offersTheOthers() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = RunningProxy.start(config(origin));
+                Wire client = proxy.connect("f")) {
+            client.send("GET / HTTP/1.1\r\nconnection: upgrade\r\nupgrade: a, H2C ,b\r\n\r\n");
+            assertThat(origin.accept().readHead()).endsWith("\r\nupgrade: a, b\r\n\r\n");
+        }
+    }
+
+    @Test
+    void connect_refused_hasItsBodyReadByNobody() {
+        try (ScriptedServer origin = ScriptedServer.listening();
+                RunningProxy proxy = RunningProxy.start(config(origin));
+                Wire client = proxy.connect("f")) {
+            client.send("CONNECT h:1 HTTP/1.1\r\ncontent-length: 18\r\n\r\nGET / HTTP/1.1\r\n\r\n");
+            Wire server = origin.accept().expect("CONNECT h:1 HTTP/1.1\r\n\r\n");
+            String refusal = "HTTP/1.1 403 No\r\ncontent-length: 0\r\nconnection: close\r\n\r\n";
+            server.send(refusal).expectEnd();
+            assertThat(client.readToEnd()).isEqualTo(refusal);
+        }
+    }
+
+    @Test
     void mode_serverClose_opensAConnectionForEachRequest() {
         try (ScriptedServer origin =
                         ScriptedServer.answering("HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nhi");

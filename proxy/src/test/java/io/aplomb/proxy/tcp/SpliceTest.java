@@ -9,7 +9,6 @@ import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -190,8 +189,8 @@ class SpliceTest {
 
     @ParameterizedTest
     @CsvSource({"'', true, 8", "'', false, 8", "nosplice, true, 0", "nosplice, false, 0"})
-    void tunnel_closedHalfByHalf_losesNothing(String global, boolean clientFirst, int splicedBytes)
-            throws Exception {
+    void tunnel_closedByEitherSide_losesNothing(
+            String global, boolean clientFirst, int splicedBytes) throws Exception {
         try (RunningProxy proxy =
                         proxy(
                                 global,
@@ -206,9 +205,10 @@ class SpliceTest {
                     splicedBytes + " bytes spliced",
                     () -> pipes(proxy).splicedBytes() == splicedBytes,
                     () -> "" + pipes(proxy).splicedBytes());
-            List<Wire> ends = clientFirst ? List.of(client, server) : List.of(server, client);
-            sendBulkAndFinish(ends.getFirst(), ends.getLast());
-            sendBulkAndFinish(ends.getLast(), ends.getFirst());
+            if (clientFirst) {
+                sendBulkAndFinish(client, server);
+            }
+            sendBulkAndFinish(server, client);
             assertThat(proxy.nextLog()).startsWith("101 ----");
             awaitUsed(proxy, 0);
         }
