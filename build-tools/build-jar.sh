@@ -1,9 +1,11 @@
 # Builds app/target/aplomb.jar for the launcher, and the start-up cache beside it. Sourced by ./aplomb; plain sh.
 
 # How the program is run. The serial collector starts fastest and holds least (docs/launcher.md); the cache is trained
-# with the same options, or it would not fit.
+# with the same options, or it would not fit. The JDK's own methods (java.*, jdk.*) are compiled later than usual: most
+# that are hot during a start are never needed again, and those of the data path are compiled with their callers.
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
+  -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
 
 # jar_is_old HOME JAR: the jar is missing, or a source that makes it is newer. Reads names and times only.
@@ -89,8 +91,8 @@ train_cache() {
   rm -rf "$training" "${2%.jar}.aot"
   mkdir -p "$training"
   # shellcheck disable=SC2086 # a list of options
-  (cd "$training" && APLOMB_EVENTS=off APLOMB_RUN=off exec "$1/bin/java" $jvm_options "-XX:AOTCacheOutput=${2%.jar}.aot" \
-    -jar "$2" proxy -db -f "$folder/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
+  (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$1/bin/java" $jvm_options "-XX:AOTCacheOutput=${2%.jar}.aot" \
+    -jar "$2" proxy -W -S unix@master -f "$folder/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
   run=$!
   seconds=0
   while kill -0 "$run" 2>/dev/null && [ "$seconds" -lt 120 ]; do # a busy computer

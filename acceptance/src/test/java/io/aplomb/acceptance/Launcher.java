@@ -9,14 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /** ./aplomb, made ready before the first test that needs it. */
 final class Launcher {
-    /** As the launcher itself trains the cache after a build of its own; Maven's jar has none. */
-    private static final String TRAINING =
-            """
-            . "$0/build-tools/find-jdk.sh"
-            . "$0/build-tools/build-jar.sh"
-            train_cache "$(find_jdk 25)" "$0/app/target/aplomb.jar"
-            """;
-
     private static @Nullable Path ready;
 
     private Launcher() {}
@@ -29,7 +21,11 @@ final class Launcher {
             launcher = root.resolve("aplomb");
             succeed(launcher.toString(), "--version");
             if (!hasCache(root.resolve("app/target"))) {
-                succeed("sh", "-c", TRAINING, root.toString());
+                succeed(
+                        "sh",
+                        root.resolve("build-tools/train-cache.sh").toString(),
+                        System.getProperty("java.home"),
+                        root.resolve("app/target/aplomb.jar").toString());
             }
             ready = launcher;
         }

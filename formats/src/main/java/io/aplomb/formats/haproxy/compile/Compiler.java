@@ -14,6 +14,7 @@ import io.aplomb.model.proxy.ProxyConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +96,7 @@ final class Compiler {
     }
 
     private List<ProxyDraft> proxies(ConfigTree tree) {
-        Map<Section, ProxyDraft> defaults = new HashMap<>();
+        IdentityHashMap<Section, ProxyDraft> defaults = new IdentityHashMap<>();
         List<ProxyDraft> proxies = new ArrayList<>();
         for (Section section : tree.sections()) {
             if (!section.kind().inherits()) {

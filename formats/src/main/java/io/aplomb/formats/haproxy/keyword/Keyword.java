@@ -32,7 +32,7 @@ public record Keyword(
 
     /** Number of words the keyword consists of. */
     public int wordCount() {
-        return (int) name.chars().filter(c -> c == ' ').count() + 1;
+        return name.length() - name.replace(" ", "").length() + 1;
     }
 
     /** {@code scope/name}: names the keyword among all. */

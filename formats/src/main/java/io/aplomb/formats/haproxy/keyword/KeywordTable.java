@@ -61,27 +61,33 @@ public final class KeywordTable {
      */
     static KeywordTable parse(String text) {
         Map<Scope, Map<String, Keyword>> rows = new EnumMap<>(Scope.class);
-        List<String> lines = text.lines().toList();
+        List<String> lines = List.of(text.split("\n"));
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("#")) {
                 continue;
             }
-            Keyword keyword = row(lines.get(i), i + 1);
-            Keyword twice =
-                    rows.computeIfAbsent(keyword.scope(), scope -> new LinkedHashMap<>())
-                            .put(keyword.name(), keyword);
-            Check.argument(twice == null, "line " + (i + 1) + ": " + keyword.key() + " twice");
+            try {
+                Keyword keyword = row(lines.get(i));
+                Keyword twice =
+                        rows.computeIfAbsent(keyword.scope(), scope -> new LinkedHashMap<>())
+                                .put(keyword.name(), keyword);
+                if (twice != null) {
+                    throw new IllegalArgumentException(keyword.key() + " twice");
+                }
+            } catch (IllegalArgumentException bad) {
+                throw new IllegalArgumentException(
+                        "line " + (i + 1) + ": " + bad.getMessage(), bad);
+            }
         }
         return new KeywordTable(rows);
     }
 
-    private static Keyword row(String line, int number) {
+    private static Keyword row(String line) {
         List<String> cells = List.of(line.split("\t", -1));
-        String at = "line " + number + ": ";
-        Check.argument(cells.size() == COLUMNS, at + COLUMNS + " columns wanted");
+        Check.argument(cells.size() == COLUMNS, COLUMNS + " columns wanted");
         Scope scope =
                 Scope.ofLabel(cells.get(0))
-                        .orElseThrow(() -> new IllegalArgumentException(at + "unknown scope"));
+                        .orElseThrow(() -> new IllegalArgumentException("unknown scope"));
         String arguments = cells.get(5);
         Keyword keyword =
                 new Keyword(
@@ -94,10 +100,9 @@ public final class KeywordTable {
                         cells.get(6).equals("-") ? "" : cells.get(6));
         Check.argument(
                 keyword.status() == Status.HONOURED || !keyword.note().isEmpty(),
-                at + "a note is wanted");
-        Check.argument(
-                (scope == Scope.PROXY) != keyword.sections().isEmpty(), at + "wrong sections");
-        Check.argument(keyword.wordCount() <= MAX_KEYWORD_WORDS, at + "too many words");
+                "a note is wanted");
+        Check.argument((scope == Scope.PROXY) != keyword.sections().isEmpty(), "wrong sections");
+        Check.argument(keyword.wordCount() <= MAX_KEYWORD_WORDS, "too many words");
         return keyword;
     }
 

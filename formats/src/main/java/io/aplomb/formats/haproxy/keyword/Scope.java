@@ -3,7 +3,9 @@ package io.aplomb.formats.haproxy.keyword;
 import io.aplomb.formats.haproxy.syntax.SectionKind;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Where a keyword stands: the sections, and the places inside a statement. */
 public enum Scope {
@@ -46,6 +48,10 @@ public enum Scope {
     TRACES("keywords of traces"),
     ACME("keywords of acme");
 
+    private static final Map<String, Scope> BY_LABEL =
+            Arrays.stream(values())
+                    .collect(Collectors.toUnmodifiableMap(Scope::label, scope -> scope));
+
     private final String title;
 
     Scope(String title) {
@@ -66,7 +72,7 @@ public enum Scope {
     }
 
     static Optional<Scope> ofLabel(String label) {
-        return Arrays.stream(values()).filter(scope -> scope.label().equals(label)).findFirst();
+        return Optional.ofNullable(BY_LABEL.get(label));
     }
 
     /** The scope of the statements of a section. */

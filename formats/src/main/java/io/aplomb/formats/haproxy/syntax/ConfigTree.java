@@ -34,7 +34,7 @@ public record ConfigTree(List<Section> sections, Map<String, String> environment
         }
         Section found = null;
         for (Section candidate : sections) {
-            if (candidate.equals(section)) {
+            if (candidate == section) {
                 break;
             }
             if (candidate.kind() != SectionKind.DEFAULTS) {
