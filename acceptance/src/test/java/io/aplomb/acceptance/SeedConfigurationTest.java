@@ -186,7 +186,7 @@ class SeedConfigurationTest {
             assertThat(first.firstLine()).startsWith("tls ");
             assertThat(first.body()).containsIgnoringCase("\r\nx-forwarded-proto: https\r\n");
             assertThat(machine.get("https://192.168.112.174/").firstLine())
-                    .as("its servers are the other frontends, as a warning says")
+                    .as("its servers are the other frontends, as the advice says")
                     .startsWith("tls ");
             assertThat(machine.get("http://" + BALANCER + ":8080/haproxy?stats").body())
                     .contains("apache-www2-443");

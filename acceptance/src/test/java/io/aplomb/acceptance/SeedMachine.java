@@ -134,11 +134,13 @@ final class SeedMachine implements Closeable {
         return machine.inside(() -> new DatagramSocket(new InetSocketAddress("127.0.0.1", 514)));
     }
 
-    /** Starts a program in the background, as a service is, and gives what it said. */
+    /**
+     * Starts a program in the background, as a service is, and gives what it said, advice included.
+     */
     String serve(Path program, Path... configurations) throws IOException, InterruptedException {
         // The name decides which command the launcher is.
         Path haproxy = Files.createSymbolicLink(folder.resolve("haproxy"), program);
-        List<String> command = new ArrayList<>(List.of(haproxy.toString(), "-D"));
+        List<String> command = new ArrayList<>(List.of(haproxy.toString(), "-D", "-dD"));
         for (Path configuration : configurations) {
             command.addAll(List.of("-f", configuration.toString()));
         }

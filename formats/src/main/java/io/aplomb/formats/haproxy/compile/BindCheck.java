@@ -46,7 +46,7 @@ final class BindCheck {
             Taken own = inet ? taken.get(server.endpoint.text()) : null;
             Word at = server.addressAt;
             if (own != null && at != null) {
-                findings.warning(
+                findings.advice(
                         at,
                         "server '%s' has the address that '%s' listens on at %s"
                                 .formatted(

@@ -93,7 +93,7 @@ final class OptionDirectives {
     private static void closeBoth(Line line, ProxyDraft proxy) throws Refusal {
         connection(line, proxy, ConnectionMode.CLOSE);
         if (!line.isModified()) {
-            line.advice(
+            line.warning(
                     line.last(),
                     "'option httpclose' closes both connections after each response",
                     "use: option http-server-close, which keeps the client's");
