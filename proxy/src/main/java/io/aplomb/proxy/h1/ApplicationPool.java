@@ -2,11 +2,11 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.base.Check;
 import io.aplomb.model.proxy.FastCgiApp;
-import io.aplomb.model.proxy.Server;
 import io.aplomb.proxy.fcgi.SharedConnection;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.runtime.LoopPools;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.stream.Stream;
@@ -67,7 +67,8 @@ final class ApplicationPool {
     }
 
     /** One connection, from its dialling on. */
-    private final class Member extends ServerHandler implements SharedConnection.Owner {
+    private final class Member extends ServerHandler
+            implements SharedConnection.Owner, LoopPools.Multiplexed {
         private final Key key;
         private final FastCgiApp application;
         private final Deadline deadline =
@@ -116,16 +117,40 @@ final class ApplicationPool {
 
         @Override
         public void idle() {
-            Server config = key.server().config();
-            boolean kept =
-                    application.keepsConnections()
-                            && config.poolMaxConn() != 0
-                            && config.poolPurgeDelayMs() > 0;
-            if (kept) {
-                loop.armIn(deadline, config.poolPurgeDelayMs());
+            ServerRuntime server = key.server();
+            if (application.keepsConnections()
+                    && Check.present(context, "pipeline").channel().isActive()
+                    && !server.backendRuntime().isRetired()
+                    && server.admitIdle()) {
+                server.pools().multiplexed().add(this);
+                loop.armIn(deadline, server.config().poolPurgeDelayMs());
             } else {
                 close();
             }
+        }
+
+        @Override
+        public int loopIndex() {
+            return loop.index();
+        }
+
+        @Override
+        public void closeIfIdle() {
+            loop.execute(
+                    () -> {
+                        if (endIdleness()) {
+                            close();
+                        }
+                    });
+        }
+
+        /** Returns whether it was idle. */
+        private boolean endIdleness() {
+            boolean was = key.server().pools().multiplexed().remove(this);
+            if (was) {
+                key.server().idleConnections().decrement();
+            }
+            return was;
         }
 
         @Override
@@ -140,6 +165,7 @@ final class ApplicationPool {
         @Override
         public void channelInactive(ChannelHandlerContext ctx) {
             loop.forget(deadline);
+            endIdleness();
             List<Member> siblings = members.get(key);
             if (siblings != null && siblings.remove(this) && siblings.isEmpty()) {
                 members.remove(key);
@@ -164,6 +190,7 @@ final class ApplicationPool {
 
         private void serve(ServerHandler handler) {
             loop.disarm(deadline);
+            endIdleness();
             connection().open().pipeline().addLast(handler);
             Channel socket = Check.present(context, "pipeline").channel();
             loop.execute(

@@ -13,7 +13,9 @@ public final class LoopPools {
     private final AtomicReferenceArray<@Nullable PoolFigures> byLoop;
     private final Set<Multiplexed> multiplexed = ConcurrentHashMap.newKeySet();
 
-    /** A connection of HTTP/2, which stays with its loop and is in no pool. */
+    /**
+     * A connection of HTTP/2 or multiplexed FastCGI, which stays with its loop and is in no pool.
+     */
     public interface Multiplexed {
         int loopIndex();
 
