@@ -10,7 +10,6 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
-import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.SizeInBytes;
@@ -33,7 +32,7 @@ final class RaftSettings {
 
     static RaftProperties properties(Path directory, InetSocketAddress bind, StoreTimings timings) {
         RaftProperties to = new RaftProperties();
-        RaftConfigKeys.Rpc.setType(to, SupportedRpcType.GRPC);
+        RaftConfigKeys.Rpc.setType(to, new GatedGrpc());
         RaftServerConfigKeys.setStorageDir(to, List.of(directory.toFile()));
         rpc(to, bind);
         elections(to, timings);
@@ -94,6 +93,9 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setQueueByteLimit(to, SizeInBytes.valueOf("4MB"));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(to, 2);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
+        // GatedGrpc keeps appends in order. In the chain that Ratis has for it, one failure fails
+        // all that follow, until a restart.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(to, true);
         RaftServerConfigKeys.Log.setPurgeGap(to, 128);
         // LogCheck has mended what may be mended: what Ratis still finds must stop it.

@@ -46,23 +46,43 @@ class StoreTest {
             get(leader.submit("first=1"));
             cluster.settle();
             behind.close();
-            List<CompletableFuture<String>> written = new ArrayList<>();
-            String filler =
-                    "x".repeat(1500); // two segments of the log: whole ones are dropped behind
-            // a snapshot
-            for (int i = 0; i < 1500; i++) {
-                written.add(leader.submit("count+"));
-                written.add(leader.submit("filler=" + filler));
-            }
-            for (CompletableFuture<String> one : written) {
-                get(one);
-            }
+            countBeyondSnapshot(leader);
             behind.open();
             cluster.settle();
             assertThat(behind.machine().get("count")).isEqualTo("1500");
             assertThat(behind.told()).contains("restored");
             get(behind.submit("count+"));
             cluster.settle();
+        }
+    }
+
+    /** The entries that waited on the way and the snapshot sent behind them arrive together. */
+    @Test
+    void leader_cutOffBeyondASnapshot_catchesUp(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            for (int round = 1; round <= 3; round++) {
+                StoreNode cutOff = cluster.leader();
+                cluster.partition(List.of(cutOff));
+                countBeyondSnapshot(cluster.leader(cluster.others(cutOff)));
+
+                cluster.heal();
+                cluster.settle();
+
+                assertThat(cutOff.machine().get("count")).isEqualTo(String.valueOf(round * 1500));
+            }
+        }
+    }
+
+    /** Counts 1500 up and fills two segments of the log, which are dropped behind a snapshot. */
+    private static void countBeyondSnapshot(StoreNode at) throws Exception {
+        List<CompletableFuture<String>> written = new ArrayList<>();
+        String filler = "filler=" + "x".repeat(1500);
+        for (int i = 0; i < 1500; i++) {
+            written.add(at.submit("count+"));
+            written.add(at.submit(filler));
+        }
+        for (CompletableFuture<String> one : written) {
+            get(one);
         }
     }
 }
