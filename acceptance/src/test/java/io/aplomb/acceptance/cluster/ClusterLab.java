@@ -46,6 +46,7 @@ public final class ClusterLab implements AutoCloseable {
     private static final int FIRST_NUMBER = 11;
     private static final int POWER_PORT = 623;
     private static final int LOG_TAIL_CHARACTERS = 6000;
+    private static final int LOG_ERRORS = 3;
 
     private final Path folder;
     private final Path aplomb;
@@ -216,22 +217,28 @@ public final class ClusterLab implements AutoCloseable {
         Patience.await(wanted, probe, this::logs);
     }
 
-    /** The ends of all logs, for a person who looks why something failed. */
+    /** The first errors and then the ends of all logs, for one who looks why something failed. */
     public String logs() {
+        StringBuilder errors = new StringBuilder();
         StringBuilder all = new StringBuilder();
         try (Stream<Path> files = Files.walk(folder, 2)) {
             for (Path file : (Iterable<Path>) files.sorted()::iterator) {
                 if (file.toString().endsWith(".log")) {
                     String text = Files.readString(file);
+                    Path name = folder.relativize(file);
+                    text.lines()
+                            .filter(line -> line.contains(" ERROR "))
+                            .limit(LOG_ERRORS)
+                            .forEach(line -> errors.append(name + ": " + line + "\n"));
                     int from = Math.max(0, text.length() - LOG_TAIL_CHARACTERS);
-                    all.append("== ").append(folder.relativize(file)).append('\n');
+                    all.append("== ").append(name).append('\n');
                     all.append(text, from, text.length()).append('\n');
                 }
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
-        return all.toString();
+        return errors.append(all).toString();
     }
 
     /** Takes all machines away, with all that runs on them. */
