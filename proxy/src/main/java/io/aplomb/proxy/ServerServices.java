@@ -39,12 +39,14 @@ import io.aplomb.proxy.peers.Peers;
 import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.reply.PreparedReply;
 import io.aplomb.proxy.reply.Replies;
+import io.aplomb.proxy.rules.AbandonedSearches;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Gauge;
 import io.aplomb.proxy.runtime.HealthOutcome;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.SessionServices;
+import io.aplomb.proxy.stats.InfoField;
 import io.aplomb.proxy.stats.MetricsService;
 import io.aplomb.proxy.stats.ProcessReading;
 import io.aplomb.proxy.stats.ServerControl;
@@ -60,6 +62,7 @@ import io.aplomb.proxy.tls.TlsCommands;
 import io.aplomb.proxy.trace.Trace;
 import io.aplomb.proxy.trace.TraceSource;
 import io.aplomb.proxy.trace.Traces;
+import io.aplomb.sample.Regexes;
 import io.aplomb.sample.facts.Payload;
 import io.aplomb.sample.facts.UserLists;
 import java.time.Instant;
@@ -114,6 +117,8 @@ final class ServerServices
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
     private final Gauge conversations = new Gauge();
+    private final AbandonedSearches abandonedSearches =
+            new AbandonedSearches(this::nowMs, this::warnGlobally);
 
     ServerServices(ProxyConfig config, ServerOptions options, Clock clock) {
         this.options = options;
@@ -214,6 +219,9 @@ final class ServerServices
     /** The engine is there, and nobody is served yet. */
     void attach(ProxyEngine running) {
         engine = running;
+        running.loops()
+                .all()
+                .forEach(loop -> loop.execute(() -> Regexes.onLimit(abandonedSearches::note)));
         figures = figuresOf(running);
         commands = newCommands(running);
     }
@@ -329,7 +337,23 @@ final class ServerServices
                         "Aplomb", options.version(), BUILT, hostName, running.loopCount()),
                 running::proxies,
                 running.load(),
-                peers::connected);
+                Map.of(
+                        InfoField.ACTIVE_PEERS,
+                        peers::connected,
+                        InfoField.CONNECTED_PEERS,
+                        peers::connected,
+                        InfoField.STOPPING,
+                        () -> stopping ? 1 : 0,
+                        InfoField.DROPPED_LOGS,
+                        logs::dropped,
+                        InfoField.CUM_RECV_LOGS,
+                        intake::received,
+                        InfoField.REGEX_LIMIT_HITS,
+                        abandonedSearches::total));
+    }
+
+    private void warnGlobally(String line) {
+        logs.log(running().proxies().config().global().logTargets(), WARNING_LEVEL, wallUs(), line);
     }
 
     /** Once a second: what became of requests since. */

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.fcgi;
 
 import io.aplomb.model.proxy.FastCgiApp;
+import io.aplomb.sample.RegexGroups;
 import io.aplomb.sample.Regexes;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,10 +34,9 @@ record ScriptName(String script, String pathInfo) {
         String script = decoded;
         String rest = "";
         Matcher found = pattern == null ? null : Regexes.search(pattern, decoded);
-        if (found != null && found.groupCount() > 0 && found.group(1) != null) {
-            script = found.group(1);
-            String second = found.groupCount() > 1 ? found.group(2) : null;
-            rest = second == null ? "" : second;
+        if (found != null && !RegexGroups.text(found, 1).isEmpty()) {
+            script = RegexGroups.text(found, 1);
+            rest = RegexGroups.text(found, 2);
         }
         // The application appends both to its document root.
         if (climbs(script) || climbs(rest)) {

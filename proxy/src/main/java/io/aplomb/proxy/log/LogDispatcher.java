@@ -191,7 +191,9 @@ public final class LogDispatcher implements AutoCloseable {
 
     /** Lines lost since the start, because a queue was full or a target away. */
     public long dropped() {
-        return droppedByFormer.get() + queues.values().stream().mapToLong(LogQueue::dropped).sum();
+        return droppedByFormer.get()
+                + queues.values().stream().mapToLong(LogQueue::dropped).sum()
+                + rings.figures().stream().mapToLong(Rings.Figures::dropped).sum();
     }
 
     /** Lines handed to the system since the start. */

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -24,6 +25,7 @@ public final class LogIntake implements AutoCloseable {
 
     private final LogDispatcher logs;
     private final LongSupplier wallUs;
+    private final LongAdder received = new LongAdder();
     private Map<EndpointSpec, DatagramInput> open = Map.of();
 
     /** Opened for a configuration that is not in force yet. */
@@ -49,7 +51,15 @@ public final class LogIntake implements AutoCloseable {
     }
 
     private Consumer<String> receiver(LogForward section) {
-        return message -> logs.forward(section.targets(), wallUs.getAsLong(), message);
+        return message -> {
+            received.increment();
+            logs.forward(section.targets(), wallUs.getAsLong(), message);
+        };
+    }
+
+    /** Lines since the start; any thread. */
+    public long received() {
+        return received.sum();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.rules;
 
+import io.aplomb.sample.RegexGroups;
 import java.util.regex.Matcher;
 
 /** The right-hand side of a {@code replace-} action: {@code \0} to {@code \9} are the groups. */
@@ -22,7 +23,7 @@ final class Replacement {
             char next = template.charAt(++i);
             int octet = next == 'x' ? hexOctet(template, i + 1) : -1;
             if (next >= '0' && next <= '9') {
-                appendGroup(out, matcher, next - '0');
+                out.append(RegexGroups.text(matcher, next - '0'));
             } else if (octet >= 0) {
                 out.append((char) octet);
                 i += 2;
@@ -31,15 +32,6 @@ final class Replacement {
             }
         }
         return out.toString();
-    }
-
-    private static void appendGroup(StringBuilder out, Matcher matcher, int group) {
-        if (group <= matcher.groupCount()) {
-            String text = matcher.group(group);
-            if (text != null) {
-                out.append(text);
-            }
-        }
     }
 
     private static int hexOctet(String text, int at) {

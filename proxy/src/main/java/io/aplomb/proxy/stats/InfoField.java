@@ -104,7 +104,10 @@ public enum InfoField {
     POOL_ALLOC_BYTES("PoolAlloc_bytes", "MGP", Column.Type.U64, "Bytes of memory reserved"),
     POOL_USED_BYTES("PoolUsed_bytes", "MGP", Column.Type.U64, "Bytes of memory in use"),
     START_TIME_SEC("Start_time_sec", "MDP", Column.Type.U32, "Start, in seconds since 1970"),
-    TAINTED("Tainted", "SGP", Column.Type.STR, "Flags of unsupported features in use");
+    TAINTED("Tainted", "SGP", Column.Type.STR, "Flags of unsupported features in use"),
+    /** Not HAProxy's. */
+    REGEX_LIMIT_HITS(
+            "RegexLimitHits", "MCP", Column.Type.U64, "Searches given up at the match limit");
 
     private final String label;
     private final String tags;

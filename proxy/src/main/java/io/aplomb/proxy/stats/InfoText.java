@@ -12,7 +12,7 @@ public final class InfoText {
      */
     public static String plain(StatsSnapshot snapshot, boolean described) {
         StringBuilder out = new StringBuilder();
-        for (InfoField field : InfoField.values()) {
+        for (InfoField field : snapshot.infoFields()) {
             out.append(field.label()).append(": ").append(snapshot.info(field));
             describe(field, described, out);
         }
@@ -22,7 +22,7 @@ public final class InfoText {
     /** A line for each field, as {@code 6.Pid.1:SGP:u32:27729}. */
     public static String typed(StatsSnapshot snapshot, boolean described) {
         StringBuilder out = new StringBuilder();
-        for (InfoField field : InfoField.values()) {
+        for (InfoField field : snapshot.infoFields()) {
             out.append(field.ordinal()).append('.').append(field.label()).append(".1:");
             out.append(field.tags()).append(':').append(field.type().word()).append(':');
             out.append(snapshot.info(field));

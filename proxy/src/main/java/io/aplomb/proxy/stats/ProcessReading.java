@@ -11,7 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -28,7 +28,7 @@ public final class ProcessReading implements ProcessFigures {
     private final Program program;
     private final Supplier<RunningProxies> running;
     private final ProcessLoad load;
-    private final IntSupplier peers;
+    private final Map<InfoField, LongSupplier> others;
     private final long startedNs;
     private final long startedWallMs;
 
@@ -42,16 +42,16 @@ public final class ProcessReading implements ProcessFigures {
             String name, String version, LocalDate released, String hostName, int loops) {}
 
     /**
-     * @param peers how many machines are connected that share stick tables
+     * @param others the figures that are kept outside the data path
      */
     public ProcessReading(
             Clock clock,
             Program program,
             Supplier<RunningProxies> running,
             ProcessLoad load,
-            IntSupplier peers) {
+            Map<InfoField, LongSupplier> others) {
         this.load = load;
-        this.peers = peers;
+        this.others = Map.copyOf(others);
         this.clock = clock;
         this.program = program;
         this.running = running;
@@ -67,6 +67,7 @@ public final class ProcessReading implements ProcessFigures {
         limits(info);
         pipes(info, proxies.config().global());
         traffic(info, proxies);
+        others.forEach((field, figure) -> info.put(field, Long.toString(figure.getAsLong())));
         return info;
     }
 
@@ -88,6 +89,8 @@ public final class ProcessReading implements ProcessFigures {
         String description = global.process().description();
         info.put(InfoField.DESCRIPTION, description == null ? "" : description);
         info.put(InfoField.TAINTED, "0");
+        info.put(
+                InfoField.BUSY_POLLING, global.tuning().kernel().loops().busyPolling() ? "1" : "0");
     }
 
     private static String uptime(long seconds) {
@@ -154,9 +157,7 @@ public final class ProcessReading implements ProcessFigures {
                 InfoField.JOBS,
                 frontends,
                 each -> each.openConnections().current() + FrontendCount.open(each));
-        String connected = Integer.toString(peers.getAsInt());
-        info.put(InfoField.ACTIVE_PEERS, connected);
-        info.put(InfoField.CONNECTED_PEERS, connected);
+
         info.put(InfoField.CONN_RATE_LIMIT, Integer.toString(load.connectionRate().limit()));
         info.put(InfoField.SESS_RATE_LIMIT, Integer.toString(load.sessionRate().limit()));
         compression(info, proxies, nowMs);

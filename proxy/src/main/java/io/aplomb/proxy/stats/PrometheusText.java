@@ -72,7 +72,8 @@ final class PrometheusText {
                     entry("max_memory_bytes", InfoField.MEMMAX_BYTES),
                     entry("pool_allocated_bytes", InfoField.POOL_ALLOC_BYTES),
                     entry("pool_used_bytes", InfoField.POOL_USED_BYTES),
-                    entry("start_time_seconds", InfoField.START_TIME_SEC));
+                    entry("start_time_seconds", InfoField.START_TIME_SEC),
+                    entry("regex_limit_hits_total", InfoField.REGEX_LIMIT_HITS));
 
     private static final List<String> UP_DOWN = List.of("DOWN", "UP");
     private static final List<String> LISTENER_STATES = List.of("WAITING", "OPEN", "FULL");
@@ -124,6 +125,9 @@ final class PrometheusText {
     private void process() {
         for (Map.Entry<String, InfoField> each : PROCESS) {
             InfoField field = each.getValue();
+            if (!snapshot.shows(field)) {
+                continue;
+            }
             boolean counter =
                     each.getKey().endsWith("_total") || field == InfoField.FAILED_RESOLUTIONS;
             String name = "haproxy_process_" + each.getKey();

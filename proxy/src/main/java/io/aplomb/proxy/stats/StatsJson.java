@@ -38,7 +38,7 @@ public final class StatsJson {
     /** {@code show info json}. */
     public static String info(StatsSnapshot snapshot) {
         StringJoiner fields = new StringJoiner(",", "[", "]\n");
-        for (InfoField each : InfoField.values()) {
+        for (InfoField each : snapshot.infoFields()) {
             fields.add(
                     "{"
                             + field(each.ordinal(), each.label(), each.tags())

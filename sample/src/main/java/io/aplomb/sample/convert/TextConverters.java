@@ -11,6 +11,7 @@ import io.aplomb.sample.ArgumentException;
 import io.aplomb.sample.ArgumentType;
 import io.aplomb.sample.Arguments;
 import io.aplomb.sample.CompiledConverter;
+import io.aplomb.sample.RegexGroups;
 import io.aplomb.sample.Regexes;
 import io.aplomb.sample.SampleType;
 import io.aplomb.sample.Value;
@@ -203,7 +204,7 @@ final class TextConverters {
         StringBuilder out = new StringBuilder();
         int copied = 0;
         while (matcher != null) {
-            out.append(text, copied, matcher.start());
+            out.append(text, copied, RegexGroups.start(matcher));
             appendReplacement(out, matcher, replacement);
             copied = matcher.end();
             matcher = all ? Regexes.searchOn(matcher) : null;
@@ -223,8 +224,7 @@ final class TextConverters {
             char next = replacement.charAt(++i);
             int group = next - '0';
             if (group >= 0 && group <= 9) {
-                String found = group <= matcher.groupCount() ? matcher.group(group) : null;
-                out.append(found == null ? "" : found);
+                out.append(RegexGroups.text(matcher, group));
             } else {
                 out.append(next);
             }
