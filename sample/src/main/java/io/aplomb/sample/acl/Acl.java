@@ -1,25 +1,28 @@
 package io.aplomb.sample.acl;
 
 import io.aplomb.sample.SampleContext;
+import java.util.Collections;
 import java.util.List;
 
 /**
- * A named ACL: holds when any of its criteria does. Immutable, for any thread.
+ * A named ACL: holds when any of its criteria does. For any thread once its section is read.
  *
  * @param name case matters
+ * @param criteria not copied: a later {@code acl} line adds to it, also for the rules above that
+ *     line
  */
 public record Acl(String name, List<Criterion> criteria) {
 
-    /** Copies the list. */
+    /** Only its {@link AclTable} may add. */
     public Acl {
-        criteria = List.copyOf(criteria);
+        criteria = Collections.unmodifiableList(criteria);
     }
 
     /** Tests the criteria in order until one holds. */
     public Outcome test(SampleContext context) {
         Outcome all = Outcome.FAILS;
-        for (Criterion criterion : criteria) {
-            Outcome one = criterion.test(context);
+        for (int i = 0; i < criteria.size(); i++) {
+            Outcome one = criteria.get(i).test(context);
             if (one == Outcome.HOLDS) {
                 return one;
             }

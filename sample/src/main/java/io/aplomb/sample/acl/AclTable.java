@@ -1,7 +1,6 @@
 package io.aplomb.sample.acl;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +26,18 @@ public final class AclTable {
         declared.computeIfAbsent(name, _ -> new ArrayList<>());
     }
 
-    /** The ACL of this name as declared so far, or the predefined one, or null. */
+    /**
+     * The ACL of this name, or the predefined one, or null. As in HAProxy, what is declared under
+     * the name later becomes part of it.
+     */
     public @Nullable Acl find(String name) {
-        List<Criterion> criteria = declared.get(name);
-        return criteria == null ? PredefinedAcls.find(name) : new Acl(name, criteria);
+        List<Criterion> criteria = declared.computeIfAbsent(name, AclTable::predefined);
+        return criteria == null ? null : new Acl(name, criteria);
+    }
+
+    private static @Nullable List<Criterion> predefined(String name) {
+        Acl acl = PredefinedAcls.find(name);
+        return acl == null ? null : new ArrayList<>(acl.criteria());
     }
 
     /** All names that can be used. */
@@ -38,12 +45,5 @@ public final class AclTable {
         NavigableSet<String> names = new TreeSet<>(declared.keySet());
         names.addAll(PredefinedAcls.names());
         return names;
-    }
-
-    /** The ACLs declared. */
-    public Collection<Acl> declared() {
-        return declared.entrySet().stream()
-                .map(entry -> new Acl(entry.getKey(), entry.getValue()))
-                .toList();
     }
 }
