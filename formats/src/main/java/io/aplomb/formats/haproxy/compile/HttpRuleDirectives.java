@@ -94,8 +94,8 @@ final class HttpRuleDirectives {
         registry.on(
                 "stats http-request",
                 (line, proxy) -> {
-                    proxy.stats.access.add(rule(line, proxy, statistics, UsePoint.REQUEST));
-                    proxy.stats.turnOn(line.keyword());
+                    proxy.ownStats().access.add(rule(line, proxy, statistics, UsePoint.REQUEST));
+                    proxy.ownStats().turnOn(line.keyword());
                 });
         registry.on("redirect", this::redirect);
         registry.on("http-error", this::error);

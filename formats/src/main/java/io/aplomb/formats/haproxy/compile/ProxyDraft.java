@@ -29,7 +29,8 @@ final class ProxyDraft {
     final LogDraft log;
     final MailDraft mail;
     final RulesDraft rules;
-    final StatsDraft stats;
+    StatsDraft stats;
+    private boolean statsInherited;
     final Map<Integer, ErrorReply> errors = new TreeMap<>();
     final FrontendDraft frontend;
     final BackendDraft backend;
@@ -66,10 +67,23 @@ final class ProxyDraft {
         this.log = defaults.log.copy();
         this.mail = defaults.mail.copy();
         this.rules = defaults.rules.copy();
-        this.stats = defaults.stats.copy();
+        this.stats = defaults.stats;
+        this.statsInherited = true;
         this.errors.putAll(defaults.errors);
         this.frontend = defaults.frontend.copy();
         this.backend = defaults.backend.copy();
+    }
+
+    /**
+     * For a {@code stats} line to change. As in HAProxy, the first one drops all that the defaults
+     * say of the page.
+     */
+    StatsDraft ownStats() {
+        if (statsInherited) {
+            statsInherited = false;
+            stats = new StatsDraft();
+        }
+        return stats;
     }
 
     String name() {

@@ -48,9 +48,9 @@ final class StatsDirectives {
         registry.on(
                 "stats " + word,
                 (line, proxy) -> {
-                    handler.read(line, proxy.stats);
+                    handler.read(line, proxy.ownStats());
                     line.ignoreRest();
-                    proxy.stats.turnOn(line.keyword());
+                    proxy.ownStats().turnOn(line.keyword());
                 });
     }
 
@@ -59,9 +59,9 @@ final class StatsDirectives {
         if (condition == null) {
             throw line.missing("'if' or 'unless' with a condition");
         }
-        proxy.stats.adminWhen.add(new StatsPage.AdminRule(condition));
-        proxy.stats.adminAt = line.keyword();
-        proxy.stats.turnOn(line.keyword());
+        proxy.ownStats().adminWhen.add(new StatsPage.AdminRule(condition));
+        proxy.ownStats().adminAt = line.keyword();
+        proxy.ownStats().turnOn(line.keyword());
     }
 
     private static void auth(Line line, StatsDraft stats) throws Refusal {

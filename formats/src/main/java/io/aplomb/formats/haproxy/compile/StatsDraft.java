@@ -30,25 +30,6 @@ final class StatsDraft {
     final List<StatsPage.AdminRule> adminWhen = new ArrayList<>();
     final List<Rule<HttpAction>> access = new ArrayList<>();
 
-    StatsDraft copy() {
-        StatsDraft copy = new StatsDraft();
-        copy.enabledAt = enabledAt;
-        copy.adminAt = adminAt;
-        copy.uri = uri;
-        copy.realm = realm;
-        copy.refreshSeconds = refreshSeconds;
-        copy.hideVersion = hideVersion;
-        copy.showLegends = showLegends;
-        copy.showModules = showModules;
-        copy.showNode = showNode;
-        copy.showDescription = showDescription;
-        copy.users.addAll(users);
-        copy.scopes.addAll(scopes);
-        copy.adminWhen.addAll(adminWhen);
-        copy.access.addAll(access);
-        return copy;
-    }
-
     /** Turns the page on; the first line that did stays the one to point at. */
     void turnOn(Word at) {
         if (enabledAt == null) {
