@@ -49,6 +49,8 @@ public record LogRing(
      *     instead of a line end
      * @param tls null for plain TCP; else RFC 5425
      * @param serverName for the SNI extension, null for none
+     * @param source where its connections come from, null for the system's choice
+     * @param sendProxy the PROXY header that begins them, which names no client
      */
     public record Receiver(
             String name,
@@ -56,5 +58,7 @@ public record LogRing(
             boolean octetCounting,
             @Nullable TlsClient tls,
             @Nullable String serverName,
+            EndpointSpec.@Nullable Inet source,
+            SendProxy.Version sendProxy,
             SourcePosition position) {}
 }

@@ -37,7 +37,11 @@ final class ForwardedHeader {
             case RFC5424 -> {
                 appendPriority(out, target, line);
                 out.append("1 ");
-                appendIso(out, line, zone);
+                if (received.hasNilTime()) {
+                    out.append('-');
+                } else {
+                    appendIso(out, line, zone);
+                }
                 appendField(out, received.host());
                 appendField(out, received.tag());
                 appendField(out, received.processId());
@@ -66,8 +70,8 @@ final class ForwardedHeader {
 
     private static void appendPriority(StringBuilder out, LogTarget target, ForwardedLine line) {
         int own = line.received().priority();
-        int priority = own >= 0 ? own : target.facility() << FACILITY_SHIFT | line.level();
-        out.append('<').append(priority).append('>');
+        int facility = own >= 0 ? own >> FACILITY_SHIFT : target.facility();
+        out.append('<').append(facility << FACILITY_SHIFT | line.level()).append('>');
     }
 
     private void appendBsd(StringBuilder out, ForwardedLine line, ZoneId zone) {

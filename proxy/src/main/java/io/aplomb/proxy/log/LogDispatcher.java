@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes lines from any thread to their targets without making the caller wait. One for the process;
@@ -27,9 +28,25 @@ public final class LogDispatcher implements AutoCloseable {
     private final Rings rings = new Rings();
     private volatile LogIdentity identity;
     private final Map<Destination, LogQueue> queues = new ConcurrentHashMap<>();
-    private final Map<LogTarget, AtomicLong> sampled = new ConcurrentHashMap<>();
+    private final Map<Place, AtomicLong> sampled = new ConcurrentHashMap<>();
     private final AtomicLong sentByFormer = new AtomicLong();
     private final AtomicLong droppedByFormer = new AtomicLong();
+
+    /**
+     * One {@code log} line of one section: each section samples by itself, though its lines equal
+     * another's.
+     */
+    private record Place(List<LogTarget> section, int index) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Place place && place.section == section && place.index == index;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(section) + index;
+        }
+    }
 
     public LogDispatcher(LogIdentity identity) {
         this.identity = identity;
@@ -43,7 +60,7 @@ public final class LogDispatcher implements AutoCloseable {
      */
     public void use(LogIdentity sender, Set<LogTarget> named) {
         identity = sender;
-        sampled.keySet().retainAll(named);
+        sampled.clear();
         Set<Destination> wanted =
                 named.stream().map(LogTarget::destination).collect(Collectors.toSet());
         for (Destination known : Set.copyOf(queues.keySet())) {
@@ -117,7 +134,7 @@ public final class LogDispatcher implements AutoCloseable {
     private void dispatch(List<LogTarget> targets, LogLine entry) {
         for (int i = 0; i < targets.size(); i++) {
             LogTarget target = targets.get(i);
-            if (entry.level() <= target.maxLevel() && isSampled(target)) {
+            if (entry.level() <= target.maxLevel() && isSampled(targets, i)) {
                 queue(target.destination()).offer(target, limited(entry, target.minLevel()));
             }
         }
@@ -128,12 +145,13 @@ public final class LogDispatcher implements AutoCloseable {
         return line.level() >= minLevel ? line : line.at(minLevel);
     }
 
-    private boolean isSampled(LogTarget target) {
-        LogTarget.Sampling sampling = target.sampling();
+    private boolean isSampled(List<LogTarget> targets, int index) {
+        LogTarget.Sampling sampling = targets.get(index).sampling();
         if (sampling == null) {
             return true;
         }
-        AtomicLong counter = sampled.computeIfAbsent(target, _ -> new AtomicLong());
+        AtomicLong counter =
+                sampled.computeIfAbsent(new Place(targets, index), _ -> new AtomicLong());
         long place = counter.getAndIncrement() % sampling.size() + 1;
         for (LogTarget.Sampling.Range range : sampling.ranges()) {
             if (place >= range.first() && place <= range.last()) {

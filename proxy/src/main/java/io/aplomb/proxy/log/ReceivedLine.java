@@ -81,6 +81,11 @@ record ReceivedLine(
         }
     }
 
+    /** Whether its sender said that it knows no time (RFC 5424 section 6.2.3). */
+    boolean hasNilTime() {
+        return whole.startsWith("<" + priority + ">1 - ");
+    }
+
     /** Takes a message apart; any text is one. */
     static ReceivedLine of(String whole) {
         Matcher priority = PRIORITY.matcher(whole);

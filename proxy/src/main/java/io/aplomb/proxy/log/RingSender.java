@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.TlsClient;
 import io.aplomb.proxy.tls.CheckTls;
+import io.aplomb.proxy.upstream.ProxyProtocol;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +41,10 @@ final class RingSender implements AutoCloseable {
         this.next = from;
         this.link =
                 new StreamLink(
-                        receiver.endpoint(),
+                        new StreamLink.Route(
+                                receiver.endpoint(),
+                                receiver.source(),
+                                ProxyProtocol.withoutClient(receiver.sendProxy())),
                         ring.connectTimeoutMs(),
                         ring.sendTimeoutMs(),
                         layer(receiver, contexts));

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.log;
 
 import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.proxy.net.Addresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,12 +27,20 @@ final class StreamLink implements AutoCloseable {
 
     private static final int IGNORED_BYTES = 1_024;
 
-    private final EndpointSpec endpoint;
+    private final Route route;
     private final long connectTimeoutMs;
     private final long sendTimeoutMs;
     private final @Nullable TlsLayer layer;
     private @Nullable SocketChannel channel;
     private @Nullable SSLSocket secured;
+
+    /**
+     * Where it leads.
+     *
+     * @param source our end of a TCP connection, null for the system's choice
+     * @param preamble sent first on each connection, before TLS
+     */
+    record Route(EndpointSpec endpoint, EndpointSpec.@Nullable Inet source, byte[] preamble) {}
 
     /** Puts TLS over a connection. */
     interface TlsLayer {
@@ -41,13 +50,9 @@ final class StreamLink implements AutoCloseable {
     /**
      * @param sendTimeoutMs how long the other side may take nothing; 0 for no limit
      */
-    StreamLink(
-            EndpointSpec endpoint,
-            long connectTimeoutMs,
-            long sendTimeoutMs,
-            @Nullable TlsLayer layer) {
+    StreamLink(Route route, long connectTimeoutMs, long sendTimeoutMs, @Nullable TlsLayer layer) {
         this.layer = layer;
-        this.endpoint = endpoint;
+        this.route = route;
         this.connectTimeoutMs = connectTimeoutMs;
         this.sendTimeoutMs = sendTimeoutMs;
     }
@@ -146,8 +151,10 @@ final class StreamLink implements AutoCloseable {
             if (unix) {
                 opened.connect(address);
             } else {
+                bind(opened);
                 opened.socket().connect(address, Math.toIntExact(connectTimeoutMs));
             }
+            int _ = opened.write(ByteBuffer.wrap(route.preamble()));
             if (layer == null) {
                 opened.configureBlocking(false);
             } else {
@@ -162,7 +169,16 @@ final class StreamLink implements AutoCloseable {
         }
     }
 
+    private void bind(SocketChannel opened) throws IOException {
+        if (route.source() instanceof EndpointSpec.Inet(var address, int port)) {
+            opened.socket().setReuseAddress(true);
+            opened.bind(
+                    address == null ? new InetSocketAddress(port) : Addresses.inet(address, port));
+        }
+    }
+
     private SocketAddress address() throws IOException {
+        EndpointSpec endpoint = route.endpoint();
         return switch (endpoint) {
             case EndpointSpec.Inet(var address, int port) ->
                     new InetSocketAddress(

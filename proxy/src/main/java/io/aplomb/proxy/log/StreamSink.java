@@ -19,7 +19,12 @@ final class StreamSink implements LogSink {
     private long notBeforeNs = System.nanoTime();
 
     StreamSink(EndpointSpec endpoint) {
-        this.link = new StreamLink(endpoint, CONNECT_TIMEOUT_MS, 0, null);
+        this.link =
+                new StreamLink(
+                        new StreamLink.Route(endpoint, null, new byte[0]),
+                        CONNECT_TIMEOUT_MS,
+                        0,
+                        null);
     }
 
     @Override

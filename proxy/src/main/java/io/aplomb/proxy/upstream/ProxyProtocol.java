@@ -56,6 +56,13 @@ public final class ProxyProtocol {
         return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_AT, out.writerIndex() - V2_HEAD_BYTES));
     }
 
+    /** The header of a connection that tells no addresses; empty where none is wanted. */
+    public static byte[] withoutClient(SendProxy.Version version) {
+        return version == SendProxy.Version.NONE
+                ? new byte[0]
+                : ofCheck(version, new StreamConnection(), false);
+    }
+
     private static ByteBuf v1(StreamConnection client, ByteBuf out) {
         IpAddress from = client.source();
         IpAddress to = client.destination();

@@ -89,9 +89,10 @@ final class LogDispatcherTest {
         try (DatagramSocket receiver = receiver()) {
             Sampling sampling =
                     new Sampling(List.of(new Sampling.Range(1, 1), new Sampling.Range(3, 3)), 3);
-            LogTarget target = target(udp(receiver), Format.RAW, 1_024, 7, 0, sampling);
+            List<LogTarget> section =
+                    List.of(target(udp(receiver), Format.RAW, 1_024, 7, 0, sampling));
             for (int i = 1; i <= 4; i++) {
-                log(target, INFO, "line " + i);
+                dispatcher.log(section, INFO, 0, "line " + i);
             }
 
             assertThat(List.of(receive(receiver), receive(receiver), receive(receiver)))

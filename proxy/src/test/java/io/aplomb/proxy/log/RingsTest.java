@@ -9,6 +9,7 @@ import io.aplomb.base.net.IpAddress;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.LogTarget.Format;
+import io.aplomb.model.proxy.SendProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -49,7 +50,14 @@ final class RingsTest {
             EndpointSpec endpoint = new EndpointSpec.Inet(address, server.getLocalPort());
             var receiver =
                     new LogRing.Receiver(
-                            "s", endpoint, true, null, null, new SourcePosition("test", 1, 1));
+                            "s",
+                            endpoint,
+                            true,
+                            null,
+                            null,
+                            null,
+                            SendProxy.Version.NONE,
+                            new SourcePosition("test", 1, 1));
             rings.use(List.of(ring(100, List.of(receiver))), _ -> null);
 
             append("one");
@@ -60,6 +68,31 @@ final class RingsTest {
             try (Socket second = server.accept()) {
                 assertThat(second.getInputStream().readNBytes(12))
                         .isEqualTo(octets("3 two5 three"));
+            }
+        }
+    }
+
+    @Test
+    void receiver_withSourceAndProxyHeader_seesBoth() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            var receiver =
+                    new LogRing.Receiver(
+                            "s",
+                            new EndpointSpec.Inet(
+                                    IpAddress.parse("127.0.0.1"), server.getLocalPort()),
+                            false,
+                            null,
+                            null,
+                            new EndpointSpec.Inet(IpAddress.parse("127.0.0.5"), 0),
+                            SendProxy.Version.V1,
+                            new SourcePosition("test", 1, 1));
+            rings.use(List.of(ring(100, List.of(receiver))), _ -> null);
+            append("one");
+
+            try (Socket link = server.accept()) {
+                assertThat(link.getInetAddress().getHostAddress()).isEqualTo("127.0.0.5");
+                assertThat(link.getInputStream().readNBytes(19))
+                        .isEqualTo(octets("PROXY UNKNOWN\r\none\n"));
             }
         }
     }

@@ -7,6 +7,7 @@ import io.aplomb.formats.haproxy.syntax.Statement;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.model.proxy.ConnectOptions;
 import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.LogTarget;
 import io.aplomb.model.proxy.TlsClient;
@@ -36,7 +37,11 @@ final class LogSectionReader {
 
     private final Load load;
     private final Directives directives;
-    private final Registry<ServerDraft> tlsParameters = new Registry<>();
+    private final Registry<ServerDraft> effective = new Registry<>();
+
+    /** HAProxy reads these too, but neither checks the servers of a ring nor chooses among them. */
+    private final Registry<ServerDraft> ineffective = new Registry<>();
+
     private final Registry<RingDraft> rings = new Registry<>();
     private final Registry<LogForwardDraft> forwards = new Registry<>();
 
@@ -74,7 +79,13 @@ final class LogSectionReader {
     LogSectionReader(Load load, Directives directives) {
         this.load = load;
         this.directives = directives;
-        new ServerTlsParameters(load).register(tlsParameters);
+        new ServerTlsParameters(load).register(effective);
+        new SendProxyParameters(load).register(effective);
+        effective.on("source", this::source);
+        new ServerCheckParameters(load).register(ineffective);
+        for (String name : List.of("maxconn", "weight")) {
+            ineffective.on(name, (line, _) -> line.integer("a number", 0, MAX_CONNECTIONS));
+        }
         registerRing();
         registerForward();
     }
@@ -116,18 +127,13 @@ final class LogSectionReader {
         ServerDraft server = new ServerDraft();
         while (line.hasNext()) {
             Word word = line.take("a parameter");
-            Handler<ServerDraft> ofTls = tlsParameters.named(word.text());
+
             if (word.is("log-proto")) {
                 octetCounting = isOctetCounting(line);
             } else if (word.is("sni")) {
                 serverName = constantName(line);
-            } else if (ofTls != null) {
-                ofTls.read(line, server);
             } else {
-                throw line.error(
-                        word,
-                        "'%s' is not available for the server of a ring".formatted(word.text()),
-                        "'log-proto' and the parameters of TLS are");
+                parameter(word, line, server);
             }
         }
         TlsClient tls = server.tls.enabled ? server.tls.build(load.global().tls()) : null;
@@ -141,6 +147,7 @@ final class LogSectionReader {
         if (tls != null && endpoint instanceof EndpointSpec.Unix) {
             throw line.error(address, "a ring speaks TLS over TCP only");
         }
+        ConnectOptions.Source source = server.connect.source;
         ring.receivers.add(
                 new LogRing.Receiver(
                         name,
@@ -148,7 +155,38 @@ final class LogSectionReader {
                         octetCounting,
                         tls,
                         serverName,
+                        source == null ? null : source.address(),
+                        server.sendProxy.build().version(),
                         address.position()));
+    }
+
+    private void parameter(Word word, Line line, ServerDraft server) throws Refusal {
+        Handler<ServerDraft> honoured = effective.named(word.text());
+        Handler<ServerDraft> handler = honoured == null ? ineffective.named(word.text()) : honoured;
+        if (handler == null) {
+            throw line.error(
+                    word,
+                    "'%s' is not available for the server of a ring".formatted(word.text()),
+                    "'log-proto', 'source', 'send-proxy' and the parameters of TLS are");
+        }
+        handler.read(line, server);
+        if (honoured == null) {
+            line.notice(
+                    word,
+                    "'%s' has no effect: each server of a ring gets all lines"
+                            .formatted(word.text()));
+        }
+    }
+
+    private void source(Line line, ServerDraft server) throws Refusal {
+        Word at = line.last();
+        ConnectOptions.Source source = SourceAddress.read(line, load);
+        if (source.foreign() != null
+                || source.networkInterface() != null
+                || source.lastPort() > source.address().port()) {
+            throw line.error(at, "'source' in a ring takes an address and at most one port");
+        }
+        server.connect.source = source;
     }
 
     /** There is no request that it could be taken from. */
