@@ -348,8 +348,17 @@ final class ServerServices
                         logs::dropped,
                         InfoField.CUM_RECV_LOGS,
                         intake::received,
+                        InfoField.FAILED_RESOLUTIONS,
+                        this::failedResolutions,
                         InfoField.REGEX_LIMIT_HITS,
                         abandonedSearches::total));
+    }
+
+    private long failedResolutions() {
+        return nameServers().values().stream()
+                .flatMap(List::stream)
+                .mapToLong(NameServerFigures::failed)
+                .sum();
     }
 
     private void warnGlobally(String line) {

@@ -50,6 +50,8 @@ class WatchedNamesTest {
             assertThat(servers(proxy)).contains("127.0.0.2", "127.0.0.3", "127.0.0.4");
             names.host("app.test");
             await(proxy, servers -> servers.equals(List.of("MAINT", "MAINT", "MAINT")));
+            assertThat(proxy.server().command("show info"))
+                    .containsPattern("FailedResolutions: [1-9]");
             names.host("app.test", "127.0.0.9");
             await(proxy, servers -> servers.contains("127.0.0.9"));
         }

@@ -3,7 +3,10 @@ package io.aplomb.model.proxy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code capture} and {@code declare capture} lines of a frontend, slot numbers by position. */
+/**
+ * What a frontend's {@code capture} lines and rules and {@code declare capture} declare, slot
+ * numbers by position.
+ */
 public record Captures(List<Slot> request, List<Slot> response, @Nullable Cookie cookie) {
 
     public Captures {

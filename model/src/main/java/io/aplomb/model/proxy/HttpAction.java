@@ -96,8 +96,13 @@ public sealed interface HttpAction {
 
     record UnsetVariable(String name) implements HttpAction {}
 
-    /** Into a new slot when {@code slot} is -1. */
-    record Capture(SampleExpression value, int maxLength, int slot) implements HttpAction {}
+    /**
+     * Into a slot of the frontend.
+     *
+     * @param declares whether the rule itself has declared it ({@code len}), so that no other
+     *     frontend has it
+     */
+    record Capture(SampleExpression value, int slot, boolean declares) implements HttpAction {}
 
     /** 0 (emerg) .. 7 (debug), -1 for silent. */
     record SetLogLevel(int level) implements HttpAction {}

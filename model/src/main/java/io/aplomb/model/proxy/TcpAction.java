@@ -27,7 +27,8 @@ public sealed interface TcpAction {
     /** Expects the header of NetScaler's Client IP insertion from this client. */
     record ExpectNetScaler() implements TcpAction {}
 
-    record Capture(SampleExpression value, int maxLength) implements TcpAction {}
+    /** Into a slot that it has declared in its own section. */
+    record Capture(SampleExpression value, int slot) implements TcpAction {}
 
     record SetVariable(
             VariableTarget target, @Nullable SampleExpression value, @Nullable LogFormat format)

@@ -113,6 +113,10 @@ final class Inquirer implements AutoCloseable {
                     send();
                     return;
                 }
+                // A name without addresses of one family is asked for the other.
+                if (problem != Problem.EMPTY) {
+                    server.countFailed();
+                }
             }
             answered = true;
             then.accept(answer, server);

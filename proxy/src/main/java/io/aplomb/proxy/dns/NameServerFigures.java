@@ -3,6 +3,7 @@ package io.aplomb.proxy.dns;
 import io.aplomb.model.proxy.Resolvers;
 import io.aplomb.model.proxy.Resolvers.NameServer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** What was sent to a name server and what came of it. Any thread. */
@@ -10,6 +11,7 @@ public final class NameServerFigures {
 
     private final NameServer server;
     private final AtomicLongArray counts = new AtomicLongArray(Tally.values().length);
+    private final AtomicLong failed = new AtomicLong();
 
     private NameServerFigures(NameServer server) {
         this.server = server;
@@ -30,5 +32,14 @@ public final class NameServerFigures {
 
     public long of(Tally what) {
         return counts.get(what.ordinal());
+    }
+
+    void countFailed() {
+        failed.incrementAndGet();
+    }
+
+    /** Questions that no name server could answer, this one being the last to say so. */
+    public long failed() {
+        return failed.get();
     }
 }

@@ -149,7 +149,7 @@ final class Exchange implements Dispatch.Owner {
 
         stream.requestArrived();
         stream.beginTask(loop.runQueue(), client.channel());
-        stream.countFrontend(Counter.REQUESTS);
+        rules.begin();
         HttpHead head = request();
         StreamFigures figures = stream.figures();
         figures.requestNumber(stream.world().nextRequestNumber());

@@ -28,6 +28,9 @@ final class RequestRules implements BufferedBodies {
     /** The content rules of the proxy it is in have run. */
     private boolean contentDone;
 
+    /** As in HAProxy, a request counts once the frontend's content rules have let it pass. */
+    private boolean uncounted;
+
     /** Chosen in TCP mode for the first request, or null. */
     private @Nullable BackendRuntime chosen;
 
@@ -44,6 +47,11 @@ final class RequestRules implements BufferedBodies {
     void upgraded(@Nullable BackendRuntime backend) {
         contentDone = true;
         chosen = backend;
+    }
+
+    /** The head of a request is there. */
+    void begin() {
+        uncounted = true;
     }
 
     /** What becomes of the request; null when it has no backend. */
@@ -64,6 +72,7 @@ final class RequestRules implements BufferedBodies {
 
     /** The request is over. */
     void end() {
+        countOnce(Counter.UNADMITTED_REQUESTS);
         BackendRuntime backend = stream.backendRuntime();
         if (inBackend && backend != null) {
             backend.sessions().decrement();
@@ -87,8 +96,18 @@ final class RequestRules implements BufferedBodies {
 
     private Verdict frontend() {
         Verdict verdict = content(stream.frontendConfig());
-        verdict = verdict.goesOn() ? buffering() : verdict;
+        if (verdict.goesOn()) {
+            countOnce(Counter.REQUESTS);
+            verdict = buffering();
+        }
         return verdict.goesOn() ? RequestPhases.frontend(stream) : verdict;
+    }
+
+    private void countOnce(Counter counter) {
+        if (uncounted) {
+            uncounted = false;
+            stream.countFrontend(counter);
+        }
     }
 
     private Verdict backend() {

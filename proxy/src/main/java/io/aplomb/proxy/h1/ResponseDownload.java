@@ -432,6 +432,9 @@ final class ResponseDownload {
 
     private void forwardHead(ServerConnection server, ByteBuf in, BodyKind kind) {
         int clientMinor = clientMinorVersion();
+        if (stream.frontendConfig().log().logAsap()) {
+            stream.figures().headEdited(head);
+        }
         server.afterRules(head, stream);
         stream.figures().status(head.status());
 

@@ -208,7 +208,7 @@ final class ServerLease {
         ServerConnection closing = connection;
         connection = null;
         if (closing != null) {
-            stream.lastServer(closing.isStream() ? closing.server() : null);
+            stream.leftServer(closing.server(), closing.isStream());
             closing.close();
         }
     }
@@ -227,7 +227,7 @@ final class ServerLease {
         }
         connection = null;
         used.giveBack();
-        stream.lastServer(used.server());
+        stream.leftServer(used.server(), true);
         if (used.isPrivate()) {
             client.privateConnections()
                     .keep(used, stream.frontendConfig().http().maxPrivateConnections());

@@ -358,6 +358,7 @@ final class StateMachine {
                             settings.logName() + " enters drain state" + via,
                             up() ? Ending.SERVERS_ONLINE : Ending.SERVERS_LEFT,
                             Mailed.NOTICE));
+            effects.add(new HealthEffect.RequeuePending());
         } else {
             String word = state == ServerState.STOPPED ? "DOWN" : "UP";
             effects.add(
@@ -532,5 +533,6 @@ final class StateMachine {
                         Ending.SERVERS_ONLINE));
         remindOfDrain(effects);
         effects.add(new HealthEffect.Republish());
+        effects.add(new HealthEffect.RequeuePending());
     }
 }

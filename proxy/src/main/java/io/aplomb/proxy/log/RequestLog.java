@@ -34,6 +34,7 @@ public final class RequestLog {
         if (isEarly(stream)) {
             stream.figures().early(true);
             write(stream);
+            stream.figures().loggedEarly();
         }
     }
 

@@ -76,7 +76,7 @@ public final class Replies {
                 HttpHead head = begin(stream, code, code == 303 ? "See Other" : "Found");
                 add(head, "cache-control", "no-cache");
                 add(head, "content-length", "0");
-                add(head, "location", url);
+                add(head, "location", url); stream.figures().status(status);
                 yield Wire.finish(stream, NO_BODY, mayKeep).loggedAs(code, status);
             }
             case ErrorReply.Computed(var reply) -> reply(reply, stream, mayKeep);
@@ -216,7 +216,7 @@ public final class Replies {
         RawMessage raw = RawMessage.ofChecked(message);
         HttpHead head = stream.beginOwnResponse();
         head.startResponse(raw.minorVersion(), raw.status(), raw.reason());
-        stream.figures().status(raw.status());
+        stream.figures().status(status);
         raw.fields().forEach(field -> add(head, field.name(), field.value()));
         return Wire.finish(stream, raw.body().toArray(), mayKeep && raw.hasLength() && !raw.close())
                 .loggedAs(raw.status(), status);

@@ -9,6 +9,7 @@ import io.aplomb.model.proxy.HttpAction.DeleteHeader;
 import io.aplomb.model.proxy.HttpAction.ReplaceHeader;
 import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.sample.Regexes;
+import io.aplomb.sample.Replacement;
 import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;

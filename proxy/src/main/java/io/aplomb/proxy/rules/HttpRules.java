@@ -165,14 +165,11 @@ public final class HttpRules {
             case HttpAction.SetVariable(var name, var value, var format) ->
                     SideEffects.setVariable(stream, name, value, format);
             case HttpAction.UnsetVariable(var name) -> SideEffects.unsetVariable(stream, name);
-            case HttpAction.Capture capture ->
-                    SideEffects.capture(
-                            stream,
-                            capture,
-                            capture.value(),
-                            capture.maxLength(),
-                            capture.slot(),
-                            message == Message.RESPONSE);
+            case HttpAction.Capture(var value, int slot, boolean declares) -> {
+                if (!declares || proxy == stream.frontendConfig()) {
+                    SideEffects.capture(stream, value, slot, message == Message.RESPONSE);
+                }
+            }
             case HttpAction.SetNice(int nice) -> stream.ruleState().nice(nice);
             case HttpAction.SetLogLevel(int level) -> stream.ruleState().logLevel(level);
             case HttpAction.SetSource(var address) -> SideEffects.source(stream, address);

@@ -149,7 +149,7 @@ public final class RequestPhases {
                 return;
             }
             boolean evenIfDown = PersistExceptions.evenIfDown(backend, stream);
-            if (server.usable() || evenIfDown) {
+            if (server.takesItsOwn() || evenIfDown) {
                 stream.persistence().prefer(server, evenIfDown);
                 return;
             }
@@ -160,7 +160,7 @@ public final class RequestPhases {
     public static Verdict serverRedirect(ServerRuntime server, Stream stream) {
         String prefix = server.config().redirectPrefix();
         HttpHead request = stream.requestHead();
-        if (prefix == null || request == null) {
+        if (prefix == null || request == null || request.path().isEmpty()) {
             return Verdict.Plain.CONTINUE;
         }
         return switch (request.methodToken()) {

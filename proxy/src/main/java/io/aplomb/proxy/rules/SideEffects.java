@@ -6,7 +6,6 @@ import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.NameLookup;
 import io.aplomb.model.proxy.PacketMark;
 import io.aplomb.proxy.names.ConfiguredNames;
-import io.aplomb.proxy.runtime.CaptureLayout;
 import io.aplomb.proxy.stream.RulePause;
 import io.aplomb.proxy.stream.SocketMarks;
 import io.aplomb.proxy.stream.Stream;
@@ -58,29 +57,15 @@ final class SideEffects {
         }
     }
 
-    /**
-     * @param action identifies the slot of a rule that has one of its own
-     * @param declaredSlot or -1 for such a rule
-     */
-    static void capture(
-            Stream stream,
-            Object action,
-            SampleExpression expression,
-            int maxLength,
-            int declaredSlot,
-            boolean response) {
+    static void capture(Stream stream, SampleExpression expression, int slot, boolean response) {
         String text = expression.evaluateText(stream);
         if (text == null) {
             return;
         }
-        CaptureLayout layout = stream.frontendRuntime().captureLayout();
-        int slot = declaredSlot >= 0 ? declaredSlot : layout.slotOf(action);
-        boolean ownSlot = declaredSlot < 0;
-        String kept = ownSlot && text.length() > maxLength ? text.substring(0, maxLength) : text;
         if (response) {
-            stream.captures().captureResponse(slot, kept);
+            stream.captures().captureResponse(slot, text);
         } else {
-            stream.captures().captureRequest(slot, kept);
+            stream.captures().captureRequest(slot, text);
         }
     }
 

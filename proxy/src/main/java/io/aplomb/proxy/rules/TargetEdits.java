@@ -6,6 +6,7 @@ import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.HttpAction.TargetPart;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.sample.Regexes;
+import io.aplomb.sample.Replacement;
 import java.util.regex.Matcher;
 
 /** The actions on the request line (manual 4.2 "http-request set-path", replace-path and kin). */

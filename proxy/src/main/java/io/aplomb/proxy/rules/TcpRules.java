@@ -154,9 +154,11 @@ public final class TcpRules {
 
     private static void change(TcpAction action, Proxy proxy, Stream stream, Layer layer) {
         switch (action) {
-            case TcpAction.Capture capture ->
-                    SideEffects.capture(
-                            stream, capture, capture.value(), capture.maxLength(), -1, false);
+            case TcpAction.Capture(var value, int slot) -> {
+                if (proxy == stream.frontendConfig()) {
+                    SideEffects.capture(stream, value, slot, false);
+                }
+            }
             case TcpAction.SetVariable(var name, var value, var format) ->
                     SideEffects.setVariable(stream, name, value, format);
             case TcpAction.UnsetVariable(var name) -> SideEffects.unsetVariable(stream, name);

@@ -44,6 +44,7 @@ public final class BackendRuntime implements ProxyFacts {
     private final Gauge sessions = new Gauge();
     private final Rate sessionRate;
     private final Rate requestRate;
+    private final Rate tlsKeyRate;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Rotation rotation;
@@ -81,6 +82,7 @@ public final class BackendRuntime implements ProxyFacts {
         this.outages = new Outages(nowMs);
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.requestRate = new Rate(() -> counters.total(Counter.REQUESTS), nowMs);
+        this.tlsKeyRate = new Rate(() -> counters.total(Counter.TLS_SESSIONS), nowMs);
         this.servers =
                 part.servers().stream()
                         .map(server -> new ServerRuntime(server, this, loops, nowMs))
@@ -222,6 +224,11 @@ public final class BackendRuntime implements ProxyFacts {
         return requestRate;
     }
 
+    /** TLS handshakes that resumed no session. */
+    public Rate tlsKeyRates() {
+        return tlsKeyRate;
+    }
+
     /** Load at which {@code minconn} servers reach their {@code maxconn}. */
     public int fullConn() {
         return fullConn;
@@ -272,6 +279,7 @@ public final class BackendRuntime implements ProxyFacts {
         times.clearMaxima();
         sessionRate.clearMaximum();
         requestRate.clearMaximum();
+        tlsKeyRate.clearMaximum();
         queue.clearMaximum();
         servers.forEach(ServerRuntime::clearMaxima);
     }
@@ -289,6 +297,7 @@ public final class BackendRuntime implements ProxyFacts {
         times.continueFrom(previous.times);
         sessionRate.continueFrom(previous.sessionRate);
         requestRate.continueFrom(previous.requestRate);
+        tlsKeyRate.continueFrom(previous.tlsKeyRate);
         safeguards = safeguards.continuing(previous, part.resilience());
         sessions.continueFrom(previous.sessions);
         boolean sameProtocol =
@@ -338,7 +347,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     private void choose(Wish wish, Waiter waiter, Assignment result) {
         ServerRuntime preferred = wish.preferred();
-        if (preferred != null && (preferred.usable() || wish.evenIfDown() || persists(preferred))) {
+        if (preferred != null && (preferred.takesItsOwn() || wish.evenIfDown())) {
             take(preferred, wish, waiter, result);
             return;
         }
@@ -352,11 +361,6 @@ public final class BackendRuntime implements ProxyFacts {
         } else {
             result.queued(enqueue(queue, null, wish, waiter));
         }
-    }
-
-    /** A drained server goes on serving those who belong to it. */
-    private static boolean persists(ServerRuntime server) {
-        return server.isUp() && server.draining();
     }
 
     private void take(ServerRuntime server, Wish wish, Waiter waiter, Assignment result) {
@@ -731,7 +735,7 @@ public final class BackendRuntime implements ProxyFacts {
 
     @Override
     public long freeConnections() {
-        return SpareCapacity.withoutQueues(servers);
+        return SpareCapacity.withoutQueues(servers.stream().filter(rotation::includes).toList());
     }
 
     @Override

@@ -87,6 +87,14 @@ public enum Counter {
     H1_BYTES_OUT,
     /** Those of a frontend's {@link #REQUESTS} that are over. */
     ENDED_REQUESTS,
+    /**
+     * Requests that ended in a frontend's {@code tcp-request content} rules; not among REQUESTS.
+     */
+    UNADMITTED_REQUESTS,
+    /** Bytes of HTTP/1 tunnels that were read by splicing; not among H1_BYTES_IN. */
+    H1_SPLICED_IN,
+    /** The same, written. */
+    H1_SPLICED_OUT,
     /** {@code h2_headers_rcvd}. */
     H2_HEADERS,
     /** {@code h2_data_rcvd}. */

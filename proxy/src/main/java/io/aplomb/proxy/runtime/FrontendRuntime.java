@@ -30,6 +30,7 @@ public final class FrontendRuntime implements ProxyFacts {
     private final Rate connectionRate;
     private final Rate sessionRate;
     private final Rate requestRate;
+    private final Rate tlsKeyRate;
     private final Rate bytesOutRate;
     private final Rate compressorInRate;
     private final Rate compressorOutRate;
@@ -49,10 +50,11 @@ public final class FrontendRuntime implements ProxyFacts {
         this.connectionRate = new Rate(() -> counters.total(Counter.CONNECTIONS), nowMs);
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.requestRate = new Rate(() -> counters.total(Counter.REQUESTS), nowMs);
+        this.tlsKeyRate = new Rate(() -> counters.total(Counter.TLS_SESSIONS), nowMs);
         this.bytesOutRate = new Rate(() -> counters.total(Counter.BYTES_OUT), nowMs);
         this.compressorInRate = new Rate(() -> counters.total(Counter.COMPRESSOR_IN), nowMs);
         this.compressorOutRate = new Rate(() -> counters.total(Counter.COMPRESSOR_OUT), nowMs);
-        this.captureLayout = new CaptureLayout(config, part.captures());
+        this.captureLayout = new CaptureLayout(part.captures());
         this.listeners =
                 part.binds().stream().map(bind -> new ListenerRuntime(bind, this, loops)).toList();
     }
@@ -180,6 +182,11 @@ public final class FrontendRuntime implements ProxyFacts {
         return requestRate;
     }
 
+    /** TLS handshakes that resumed no session. */
+    public Rate tlsKeyRates() {
+        return tlsKeyRate;
+    }
+
     /** Octets sent to clients within about the last second, as far as they are booked. */
     public long bytesOutRate(long nowMs) {
         return bytesOutRate.perSecond(nowMs);
@@ -200,6 +207,7 @@ public final class FrontendRuntime implements ProxyFacts {
         connectionRate.tick(nowMs);
         sessionRate.tick(nowMs);
         requestRate.tick(nowMs);
+        tlsKeyRate.tick(nowMs);
         bytesOutRate.tick(nowMs);
         compressorInRate.tick(nowMs);
         compressorOutRate.tick(nowMs);
@@ -229,6 +237,7 @@ public final class FrontendRuntime implements ProxyFacts {
         connectionRate.clearMaximum();
         sessionRate.clearMaximum();
         requestRate.clearMaximum();
+        tlsKeyRate.clearMaximum();
     }
 
     /** Counters and rates go on where those of the same frontend were before a reload. */
@@ -238,6 +247,7 @@ public final class FrontendRuntime implements ProxyFacts {
         connectionRate.continueFrom(previous.connectionRate);
         sessionRate.continueFrom(previous.sessionRate);
         requestRate.continueFrom(previous.requestRate);
+        tlsKeyRate.continueFrom(previous.tlsKeyRate);
         bytesOutRate.continueFrom(previous.bytesOutRate);
         compressorInRate.continueFrom(previous.compressorInRate);
         compressorOutRate.continueFrom(previous.compressorOutRate);

@@ -226,6 +226,7 @@ public final class RunningProxies implements ProxyDirectory {
         for (BackendRuntime backend : backends.values()) {
             backend.sessionRates().tick(nowMs);
             backend.requestRates().tick(nowMs);
+            backend.tlsKeyRates().tick(nowMs);
             backend.times().tick();
             for (ServerRuntime server : backend.servers()) {
                 server.sessionRates().tick(nowMs);

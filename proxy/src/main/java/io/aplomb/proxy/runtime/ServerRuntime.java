@@ -465,6 +465,11 @@ public final class ServerRuntime implements Candidate, ServerFacts {
         return up && !draining && !inMaintenance && !resting && !ejected;
     }
 
+    /** Whether it serves those who belong to it, which a drained server goes on doing. */
+    public boolean takesItsOwn() {
+        return usable() || (isUp() && draining());
+    }
+
     @Override
     public int activeConnections() {
         return sessions.current() + waiting;

@@ -2,7 +2,7 @@ package io.aplomb.proxy.runtime;
 
 import java.util.List;
 
-/** How many more connections the usable servers of a backend take; -1 when one has no limit. */
+/** How many more connections servers of a backend take; -1 when one has no limit. */
 final class SpareCapacity {
     private SpareCapacity() {}
 
@@ -10,8 +10,8 @@ final class SpareCapacity {
     static long withQueues(List<ServerRuntime> servers) {
         long slots = 0;
         for (ServerRuntime server : servers) {
-            if (server.usable()) {
-                if (server.maxConn() == 0) {
+            if (server.isUp()) {
+                if (server.maxConn() == 0 || server.config().maxQueue() == 0) {
                     return -1;
                 }
                 slots +=
@@ -27,13 +27,11 @@ final class SpareCapacity {
     static long withoutQueues(List<ServerRuntime> servers) {
         long free = 0;
         for (ServerRuntime server : servers) {
-            if (server.usable()) {
-                long ofServer = server.freeConnections();
-                if (ofServer < 0) {
-                    return -1;
-                }
-                free += ofServer;
+            long ofServer = server.freeConnections();
+            if (ofServer < 0) {
+                return -1;
             }
+            free += ofServer;
         }
         return free;
     }

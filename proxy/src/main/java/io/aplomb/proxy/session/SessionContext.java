@@ -55,7 +55,8 @@ public final class SessionContext {
                 new HeadLimits(
                         tuning.bufferSizeBytes() - tuning.maxRewriteBytes(),
                         tuning.maxRewriteBytes(),
-                        tuning.maxHeaders(),
+                        // Manual 3.2 "tune.http.maxhdr": the first line counts.
+                        Math.max(1, tuning.maxHeaders() - 1),
                         tuning.http1().dialect());
     }
 

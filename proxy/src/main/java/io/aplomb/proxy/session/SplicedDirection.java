@@ -1,7 +1,10 @@
 package io.aplomb.proxy.session;
 
+import io.aplomb.proxy.runtime.BackendRuntime;
+import io.aplomb.base.Check;
 import io.aplomb.model.proxy.SocketOptions.Splice;
 import io.aplomb.proxy.net.Splicer;
+import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.Stream;
 import io.netty.channel.Channel;
@@ -82,6 +85,19 @@ public final class SplicedDirection implements Splicer.Owner {
         } else {
             stream.figures().addToClient(bytes);
         }
+        BackendRuntime backend = stream.backendRuntime(); if (backend != null && backend.isHttp()) { countTunnel(backend, bytes);
+        }
         progress.run();
+    }
+
+    private void countTunnel(BackendRuntime backend, int bytes) {
+        boolean up = direction == Splice.REQUEST;
+        int loop = stream.world().loop();
+        stream.frontendRuntime()
+                .counters()
+                .add(loop, up ? Counter.H1_SPLICED_IN : Counter.H1_SPLICED_OUT, bytes);
+        backend
+                .counters()
+                .add(loop, up ? Counter.H1_SPLICED_OUT : Counter.H1_SPLICED_IN, bytes);
     }
 }

@@ -2,14 +2,17 @@ package io.aplomb.proxy.stats;
 
 import io.aplomb.base.Clock;
 import io.aplomb.model.proxy.GlobalSettings;
+import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.FrontendRuntime;
+import io.aplomb.proxy.runtime.Rate;
 import io.aplomb.proxy.runtime.RunningProxies;
 import java.lang.management.ManagementFactory;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -162,6 +165,7 @@ public final class ProcessReading implements ProcessFigures {
         info.put(InfoField.SESS_RATE_LIMIT, Integer.toString(load.sessionRate().limit()));
         compression(info, proxies, nowMs);
         tls(info, nowMs);
+        tlsKeys(info, proxies, nowMs);
     }
 
     private static void compression(
@@ -183,12 +187,26 @@ public final class ProcessReading implements ProcessFigures {
         info.put(InfoField.MAX_SSL_RATE, Integer.toString(load.tlsRate().maximum()));
     }
 
-    private static void sum(
+    private void tlsKeys(Map<InfoField, String> info, RunningProxies proxies, long nowMs) {
+        List<Rate> front = proxies.frontends().stream().map(FrontendRuntime::tlsKeyRates).toList();
+        List<Rate> back = proxies.backends().stream().map(BackendRuntime::tlsKeyRates).toList();
+        long full = front.stream().mapToLong(each -> each.perSecond(nowMs)).sum();
+        long all = load.tlsRate().rate(nowMs);
+        info.put(InfoField.SSL_FRONTEND_KEY_RATE, Long.toString(full));
+        info.put(
+                InfoField.SSL_FRONTEND_SESSION_REUSE_PCT,
+                Long.toString(full < all ? 100 - 100 * full / all : 0));
+        sum(info, InfoField.SSL_FRONTEND_MAX_KEY_RATE, front, Rate::maximum);
+        sum(info, InfoField.SSL_BACKEND_KEY_RATE, back, each -> each.perSecond(nowMs));
+        sum(info, InfoField.SSL_BACKEND_MAX_KEY_RATE, back, Rate::maximum);
+    }
+
+    private static <T> void sum(
             Map<InfoField, String> info,
             InfoField field,
-            Collection<FrontendRuntime> frontends,
-            ToLongFunction<FrontendRuntime> figure) {
-        info.put(field, Long.toString(frontends.stream().mapToLong(figure).sum()));
+            Collection<T> parts,
+            ToLongFunction<T> figure) {
+        info.put(field, Long.toString(parts.stream().mapToLong(figure).sum()));
     }
 
     /** How many addresses of a frontend take connections. */

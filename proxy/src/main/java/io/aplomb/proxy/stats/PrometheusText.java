@@ -6,9 +6,11 @@ import io.aplomb.proxy.health.CheckStatus;
 import io.aplomb.proxy.stick.StickTable;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The figures in the text format of Prometheus, under the names of HAProxy's exporter. */
 final class PrometheusText {
@@ -90,6 +92,13 @@ final class PrometheusText {
                     Column.HRSP_5XX,
                     Column.HRSP_OTHER);
 
+    /** Left out for a server that is not checked. */
+    private static final List<Column> OF_CHECKS =
+            List.of(Column.CHECK_STATUS, Column.CHECK_CODE, Column.CHECK_DURATION);
+
+    /** By the id of their backend. */
+    private final Map<Integer, List<StatsRow>> servers;
+
     private final StatsSnapshot snapshot;
     private final MetricsQuery query;
     private final StringBuilder out = new StringBuilder();
@@ -97,6 +106,10 @@ final class PrometheusText {
     PrometheusText(StatsSnapshot snapshot, MetricsQuery query) {
         this.snapshot = snapshot;
         this.query = query;
+        this.servers =
+                snapshot.proxies().stream()
+                        .flatMap(proxy -> proxy.servers().stream())
+                        .collect(Collectors.groupingBy(StatsRow::proxyId));
     }
 
     String write(Collection<StickTable> tables) {
@@ -118,6 +131,7 @@ final class PrometheusText {
     private static List<String> checkStates() {
         return Arrays.stream(CheckStatus.values())
                 .filter(each -> each != CheckStatus.UNKNOWN && each != CheckStatus.INITIALIZING)
+                .filter(each -> each != CheckStatus.CHECKED)
                 .map(CheckStatus::code)
                 .toList();
     }
@@ -160,6 +174,11 @@ final class PrometheusText {
     }
 
     private void samples(RowMetric metric, StatsRow row) {
+        if (row.kind() == RowKind.SERVER
+                && OF_CHECKS.contains(metric.column())
+                && !row.has(Column.CHECK_STATUS)) {
+            return;
+        }
         String name = metric.nameOf(row.kind());
         String labels = labels(row);
         switch (metric.form()) {
@@ -176,19 +195,31 @@ final class PrometheusText {
                     }
                 }
             }
-            case STATES -> states(name, labels, metric, row);
+            case STATES -> states(name, labels, metric, row.kind(), List.of(row));
+            case SERVERS_BY_STATE ->
+                    states(
+                            name,
+                            labels,
+                            metric,
+                            RowKind.SERVER,
+                            servers.getOrDefault(row.proxyId(), List.of()));
         }
     }
 
-    private void states(String name, String labels, RowMetric metric, StatsRow row) {
-        boolean check = metric.column() == Column.CHECK_STATUS;
-        if (check && !row.has(Column.CHECK_STATUS)) {
+    /** For each state, how many of the rows are in it. */
+    private void states(
+            String name, String labels, RowMetric metric, RowKind kind, List<StatsRow> rows) {
+        if (rows.isEmpty()) {
             return;
         }
-        String present = check ? checkState(row) : state(row);
-        for (String state : check ? CHECK_STATES : states(row.kind())) {
-            String value = state.equals(present) ? "1" : "0";
-            sample(name, labels + ',' + label("state", state), value);
+        boolean check = metric.column() == Column.CHECK_STATUS;
+        List<String> present =
+                rows.stream().map(row -> check ? checkState(row) : state(row)).toList();
+        for (String state : check ? CHECK_STATES : states(kind)) {
+            sample(
+                    name,
+                    labels + ',' + label("state", state),
+                    Integer.toString(Collections.frequency(present, state)));
         }
     }
 
@@ -209,8 +240,8 @@ final class PrometheusText {
         String status = row.text(Column.STATUS);
         return switch (row.kind()) {
             case FRONTEND -> status.equals("OPEN") ? "UP" : "DOWN";
-            case LISTENER, BACKEND -> status;
-            case SERVER -> {
+            case LISTENER -> status;
+            case BACKEND, SERVER -> {
                 int end = status.indexOf(' ');
                 String word = end < 0 ? status : status.substring(0, end);
                 yield word.equals("no") ? "UP" : word;
@@ -219,7 +250,7 @@ final class PrometheusText {
     }
 
     private static String number(StatsRow row, Column column) {
-        return row.has(column) ? row.text(column) : "NaN";
+        return row.has(column) ? row.text(column) : column == Column.CHECK_CODE ? "0" : "NaN";
     }
 
     private static String labels(StatsRow row) {

@@ -22,8 +22,11 @@ final class ProtocolColumns {
                     row,
                     counters,
                     counters.sum(Counter.SESSIONS),
-                    counters.sum(Counter.REQUESTS),
-                    open(counters, Counter.REQUESTS, Counter.ENDED_REQUESTS));
+                    counters.sum(Counter.REQUESTS) + counters.sum(Counter.UNADMITTED_REQUESTS),
+                    less(
+                            counters.total(Counter.REQUESTS)
+                                    + counters.total(Counter.UNADMITTED_REQUESTS),
+                            counters.total(Counter.ENDED_REQUESTS)));
         }
     }
 
@@ -46,6 +49,8 @@ final class ProtocolColumns {
 
     private static void counted(StatsRow.Builder row, Counters counters) {
         CounterColumns.modules(row);
+        long splicedIn = counters.sum(Counter.H1_SPLICED_IN);
+        long splicedOut = counters.sum(Counter.H1_SPLICED_OUT);
         row.put(Column.H2_HEADERS_RCVD, counters.sum(Counter.H2_HEADERS))
                 .put(Column.H2_DATA_RCVD, counters.sum(Counter.H2_DATA))
                 .put(Column.H2_SETTINGS_RCVD, counters.sum(Counter.H2_SETTINGS))
@@ -61,8 +66,10 @@ final class ProtocolColumns {
                 .put(Column.H2_GOAWAY_RESP, counters.sum(Counter.H2_SENT_GOAWAYS))
                 .put(Column.H2_TOTAL_CONNECTIONS, counters.sum(Counter.H2_CONNECTIONS))
                 .put(Column.H2_BACKEND_TOTAL_STREAMS, counters.sum(Counter.H2_STREAMS))
-                .put(Column.H1_BYTES_IN, counters.sum(Counter.H1_BYTES_IN))
-                .put(Column.H1_BYTES_OUT, counters.sum(Counter.H1_BYTES_OUT))
+                .put(Column.H1_BYTES_IN, counters.sum(Counter.H1_BYTES_IN) + splicedIn)
+                .put(Column.H1_BYTES_OUT, counters.sum(Counter.H1_BYTES_OUT) + splicedOut)
+                .put(Column.H1_SPLICED_BYTES_IN, splicedIn)
+                .put(Column.H1_SPLICED_BYTES_OUT, splicedOut)
                 .put(Column.H2_OPEN_CONNECTIONS, openHttp2Connections(counters))
                 .put(Column.H2_BACKEND_OPEN_STREAMS, openHttp2Streams(counters));
     }

@@ -60,7 +60,7 @@ final class ProxyTable {
         caption();
         head();
         out.append("<tbody>\n");
-        rows.all().stream().filter(filter::accepts).forEach(this::row);
+        filter.rows(rows).forEach(this::row);
         out.append("</tbody></table>\n");
         if (admin) {
             actions();

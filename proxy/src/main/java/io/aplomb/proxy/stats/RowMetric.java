@@ -197,7 +197,11 @@ enum RowMetric {
     SAFE_IDLE_CONNECTIONS_CURRENT(Column.SAFE_CONN_CUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
     USED_CONNECTIONS_CURRENT(Column.USED_CONN_CUR, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
     NEED_CONNECTIONS_CURRENT(Column.NEED_CONN_EST, Kind.GAUGE, Form.PLAIN, RowKind.SERVER),
-    UWEIGHT(Column.UWEIGHT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER);
+    UWEIGHT(Column.UWEIGHT, Kind.GAUGE, Form.PLAIN, RowKind.BACKEND, RowKind.SERVER),
+    AGG_SERVER_STATUS(Column.STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND),
+    /** The former name of the one before. */
+    AGG_SERVER_CHECK_STATUS(Column.STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND),
+    AGG_CHECK_STATUS(Column.CHECK_STATUS, Kind.GAUGE, Form.SERVERS_BY_STATE, RowKind.BACKEND);
 
     /** The type Prometheus is told. */
     enum Kind {
@@ -216,6 +220,8 @@ enum RowMetric {
         SECONDS_OF_MS,
         /** One sample for each state, 1 for the present one. */
         STATES,
+        /** One sample for each state, with the number of the backend's servers that are in it. */
+        SERVERS_BY_STATE,
         /** One sample for each class of HTTP status. */
         CODES
     }
@@ -249,6 +255,7 @@ enum RowMetric {
             case PLAIN -> column.description();
             case SECONDS_OF_MS -> column.description().replace("Milliseconds", "Seconds");
             case STATES -> column.description() + ": 1 for the present one";
+            case SERVERS_BY_STATE -> column.description() + ": how many servers have each";
             case CODES -> "Responses by class of status";
         };
     }

@@ -1,5 +1,8 @@
 package io.aplomb.proxy.stats;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /**
  * Which lines are wanted (management manual 9.3 "show stat").
  *
@@ -14,7 +17,24 @@ public record StatsFilter(
 
     public static final StatsFilter ALL = new StatsFilter(-1, -1, -1, false, false);
 
-    boolean accepts(StatsRow row) {
+    /** The wanted lines of a proxy. */
+    Stream<StatsRow> rows(ProxyRows proxy) {
+        return proxy.all().stream()
+                .filter(this::accepts)
+                .map(row -> row.kind() == RowKind.BACKEND ? backend(row, proxy.servers()) : row);
+    }
+
+    /** Where servers may be hidden, its status tells how many of them are up. */
+    private StatsRow backend(StatsRow row, List<StatsRow> servers) {
+        if (!upOnly && !withoutMaintenance) {
+            return row;
+        }
+        long up = servers.stream().filter(server -> !isDown(server.text(Column.STATUS))).count();
+        return row.with(
+                Column.STATUS, "%s (%d/%d)".formatted(row.text(Column.STATUS), up, servers.size()));
+    }
+
+    private boolean accepts(StatsRow row) {
         return (proxyId < 0 || row.proxyId() == proxyId)
                 && (types < 0 || (types & row.kind().mask()) != 0)
                 && (id < 0 || row.id() == id)
@@ -22,8 +42,10 @@ public record StatsFilter(
     }
 
     private boolean acceptsServer(String status) {
-        boolean maintained = status.startsWith("MAINT");
-        boolean down = maintained || status.startsWith("DOWN");
-        return !(upOnly && down) && !(withoutMaintenance && maintained);
+        return !(upOnly && isDown(status)) && !(withoutMaintenance && status.startsWith("MAINT"));
+    }
+
+    private static boolean isDown(String status) {
+        return status.startsWith("MAINT") || status.startsWith("DOWN");
     }
 }

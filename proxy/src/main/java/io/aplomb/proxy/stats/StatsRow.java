@@ -50,6 +50,12 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
         };
     }
 
+    StatsRow with(Column column, String text) {
+        Map<Column, Value> changed = new EnumMap<>(values);
+        changed.put(column, new Value.Text(text));
+        return new StatsRow(kind, proxyId, id, changed);
+    }
+
     static Builder builder(RowKind kind, int proxyId, int id) {
         return new Builder(kind, proxyId, id);
     }

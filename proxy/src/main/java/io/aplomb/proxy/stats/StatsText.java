@@ -69,8 +69,6 @@ public final class StatsText {
     }
 
     static Stream<StatsRow> rows(StatsSnapshot snapshot, StatsFilter filter) {
-        return snapshot.proxies().stream()
-                .flatMap(proxy -> proxy.all().stream())
-                .filter(filter::accepts);
+        return snapshot.proxies().stream().flatMap(filter::rows);
     }
 }

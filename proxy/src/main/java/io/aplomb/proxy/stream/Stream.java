@@ -22,6 +22,8 @@ import io.aplomb.sample.facts.ProcessFacts;
 import io.aplomb.sample.facts.UserLists;
 import io.netty.channel.Channel;
 import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +73,9 @@ public final class Stream implements SampleContext {
     private boolean notHttp;
     private @Nullable String section;
     private boolean boundToServer;
-    private @Nullable ServerRuntime lastServer;
+
+    /** By the name of their backend; null until one of them is to be preferred. */
+    private @Nullable Map<String, ServerRuntime> lastServers;
 
     /**
      * @param request head the request parser fills
@@ -128,7 +132,10 @@ public final class Stream implements SampleContext {
         tracked.takeOver(former.tracked);
         firstRequest = former.firstRequest;
         boundToServer = former.boundToServer;
-        lastServer = former.lastServer == null ? null : former.lastServer.newest();
+        lastServers = former.lastServers;
+        if (lastServers != null) {
+            lastServers.replaceAll((_, server) -> server.newest());
+        }
         former.close();
     }
 
@@ -225,13 +232,28 @@ public final class Stream implements SampleContext {
         return clientMethod;
     }
 
-    /** The server that this client asked last, if it left its connection open; else null. */
-    public @Nullable ServerRuntime lastServer() {
-        return lastServer;
+    /**
+     * The server of a backend that this client asked last, if it left its connection open; else
+     * null.
+     */
+    public @Nullable ServerRuntime lastServer(BackendRuntime of) {
+        return lastServers == null ? null : lastServers.get(of.name());
     }
 
-    public void lastServer(@Nullable ServerRuntime connected) {
-        lastServer = connected;
+    /** A request is through with a server, whose connection stays or not. */
+    public void leftServer(ServerRuntime used, boolean connected) {
+        BackendRuntime of = used.backendRuntime();
+        if (!boundToServer && !of.part().preferLastServer()) {
+            return;
+        }
+        if (lastServers == null) {
+            lastServers = new HashMap<>();
+        }
+        if (connected) {
+            lastServers.put(of.name(), used);
+        } else {
+            lastServers.remove(of.name());
+        }
     }
 
     /** The server has begun an authentication that goes on with the next request. */
@@ -600,7 +622,10 @@ public final class Stream implements SampleContext {
         UniqueId configured = frontendRuntime().part().uniqueId();
         if (uniqueId == null && configured != null) {
             uniqueId = ""; // for a format that names itself
+            String asking = section;
+            evaluateIn(frontendConfig());
             uniqueId = configured.format().render(this);
+            section = asking;
         }
         return uniqueId;
     }

@@ -31,6 +31,11 @@ public final class StreamFigures implements LogFacts {
     private int unwrittenHeadBytes;
     private long countedBytes;
     private long countedBodyBytes;
+    private int lastHeadBytes;
+
+    /** What rules added to the head; negative if they took more away. */
+    private int headGrowthBytes;
+
     private long bytesFromClient;
     private boolean heard;
     private int retries;
@@ -60,6 +65,7 @@ public final class StreamFigures implements LogFacts {
         unwrittenHeadBytes = 0;
         countedBytes = 0;
         countedBodyBytes = 0;
+        headGrowthBytes = 0;
         bytesFromClient = 0;
         retries = 0;
         redispatched = false;
@@ -96,7 +102,21 @@ public final class StreamFigures implements LogFacts {
     }
 
     public void countHead(HttpHead head) {
-        count(HtxSizes.ofHead(head));
+        lastHeadBytes = HtxSizes.ofHead(head);
+        count(lastHeadBytes);
+    }
+
+    /**
+     * The head that was counted last is through its rules: the line of {@code logasap} tells its
+     * size now.
+     */
+    public void headEdited(HttpHead head) {
+        headGrowthBytes = HtxSizes.ofHead(head) - lastHeadBytes;
+    }
+
+    /** That line is written; all else counts the head as it came. */
+    public void loggedEarly() {
+        headGrowthBytes = 0;
     }
 
     /** So much has come of a server's body, all in all. */
@@ -278,7 +298,7 @@ public final class StreamFigures implements LogFacts {
     @Override
     public long bytesToClient() {
         if (stream.requestBuffer().dialect() == Dialect.HAPROXY) {
-            return countedBytes + countedBodyBytes;
+            return countedBytes + countedBodyBytes + headGrowthBytes;
         }
         return bytesToClient + unwrittenHeadBytes;
     }

@@ -19,7 +19,7 @@ final class LastServer {
         if (!backend.part().preferLastServer() && !stream.prefersLastServer()) {
             return null;
         }
-        ServerRuntime last = stream.lastServer();
+        ServerRuntime last = stream.lastServer(backend);
         boolean fits =
                 last != null
                         && anyWillDo(backend)

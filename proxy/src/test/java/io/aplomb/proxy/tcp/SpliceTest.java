@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.proxy.RunningProxy;
 import io.aplomb.proxy.net.Pipes;
 import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,6 +207,13 @@ class SpliceTest {
                     splicedBytes + " bytes spliced",
                     () -> pipes(proxy).splicedBytes() == splicedBytes,
                     () -> "" + pipes(proxy).splicedBytes());
+            Counters front = proxy.frontend("f").counters();
+            LongSupplier counted =
+                    () -> front.sum(Counter.H1_SPLICED_IN) + front.sum(Counter.H1_SPLICED_OUT);
+            Patience.await(
+                    "them to be counted",
+                    () -> counted.getAsLong() == splicedBytes,
+                    () -> "" + counted.getAsLong());
             if (clientFirst) {
                 sendBulkAndFinish(client, server);
             }

@@ -8,6 +8,7 @@ import io.aplomb.sample.ArgumentException;
 import io.aplomb.sample.ArgumentType;
 import io.aplomb.sample.Arguments;
 import io.aplomb.sample.CompiledConverter;
+import io.aplomb.sample.Replacement;
 import io.aplomb.sample.SampleType;
 import io.aplomb.sample.Value;
 import io.aplomb.sample.acl.BadPatternException;
@@ -103,9 +104,7 @@ final class MapConverters {
             if (hit == null || replacement == null) {
                 return fallback;
             }
-            StringBuilder out = new StringBuilder();
-            TextConverters.appendReplacement(out, hit.matcher(), replacement);
-            return Value.of(out.toString());
+            return Value.of(Replacement.expand(hit.matcher(), replacement));
         };
     }
 

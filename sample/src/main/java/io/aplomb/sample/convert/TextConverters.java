@@ -13,6 +13,7 @@ import io.aplomb.sample.Arguments;
 import io.aplomb.sample.CompiledConverter;
 import io.aplomb.sample.RegexGroups;
 import io.aplomb.sample.Regexes;
+import io.aplomb.sample.Replacement;
 import io.aplomb.sample.SampleType;
 import io.aplomb.sample.Value;
 import java.util.List;
@@ -205,29 +206,10 @@ final class TextConverters {
         int copied = 0;
         while (matcher != null) {
             out.append(text, copied, RegexGroups.start(matcher));
-            appendReplacement(out, matcher, replacement);
+            out.append(Replacement.expand(matcher, replacement));
             copied = matcher.end();
             matcher = all ? Regexes.searchOn(matcher) : null;
         }
         return out.append(text, copied, text.length()).toString();
-    }
-
-    /** Appends a replacement with back references {@code \0} to {@code \9} filled in. */
-    static void appendReplacement(StringBuilder out, Matcher matcher, String replacement) {
-        for (int i = 0; i < replacement.length(); i++) {
-            char c = replacement.charAt(i);
-            boolean escape = c == '\\' && i + 1 < replacement.length();
-            if (!escape) {
-                out.append(c);
-                continue;
-            }
-            char next = replacement.charAt(++i);
-            int group = next - '0';
-            if (group >= 0 && group <= 9) {
-                out.append(RegexGroups.text(matcher, group));
-            } else {
-                out.append(next);
-            }
-        }
     }
 }

@@ -163,11 +163,13 @@ final class PayloadFetches {
                 .gives(SINT)
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(
-                        hello(
-                                hello ->
-                                        Value.of(
-                                                ((hello.version() >> 8) << 16)
-                                                        + (hello.version() & 0xFF))));
+                        new Moving(
+                                PayloadFetches::version,
+                                context ->
+                                        awaitsHello(context)
+                                                || (Direction.REQUEST.mayGrow(context)
+                                                        && Ssl2Hello.isPartial(
+                                                                context.requestPayload()))));
         table.fetch("req.ssl_sni", "req_ssl_sni")
                 .reads(Requirement.REQUEST_PAYLOAD)
                 .as(hello(hello -> Value.ofNullable(hello.serverName())));
@@ -237,10 +239,22 @@ final class PayloadFetches {
                             ? read.apply(hello)
                             : null;
                 },
-                context ->
-                        Direction.REQUEST.mayGrow(context)
-                                && ClientHello.read(context.requestPayload()).outcome()
-                                        == ClientHello.Outcome.PARTIAL);
+                PayloadFetches::awaitsHello);
+    }
+
+    private static boolean awaitsHello(SampleContext context) {
+        return Direction.REQUEST.mayGrow(context)
+                && ClientHello.read(context.requestPayload()).outcome()
+                        == ClientHello.Outcome.PARTIAL;
+    }
+
+    private static @Nullable Value version(SampleContext context) {
+        ClientHello hello = ClientHello.read(context.requestPayload());
+        long version =
+                hello.outcome() == ClientHello.Outcome.COMPLETE
+                        ? hello.version()
+                        : Ssl2Hello.version(context.requestPayload());
+        return version < 0 ? null : Value.of(((version >> 8) << 16) + (version & 0xFF));
     }
 
     private static void rdp(FetchTable table) {

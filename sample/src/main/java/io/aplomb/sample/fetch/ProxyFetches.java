@@ -142,7 +142,7 @@ final class ProxyFetches {
                             return number(
                                     context ->
                                             wanted == null
-                                                    ? context.backend()
+                                                    ? ownBackend(context)
                                                     : context.proxies().backend(wanted),
                                     figure);
                         });
@@ -195,8 +195,15 @@ final class ProxyFetches {
             return context -> context.proxies().server(backend, name);
         }
         return context -> {
-            ProxyFacts backend = context.backend();
+            ProxyFacts backend = ownBackend(context);
             return backend == null ? null : context.proxies().server(backend.name(), name);
         };
+    }
+
+    /** That of the section in which the expression stands, though the request went to another. */
+    private static @Nullable ProxyFacts ownBackend(SampleContext context) {
+        String section = context.section();
+        ProxyFacts own = section == null ? null : context.proxies().backend(section);
+        return own == null ? context.backend() : own;
     }
 }

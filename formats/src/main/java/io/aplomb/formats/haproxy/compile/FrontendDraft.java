@@ -61,7 +61,7 @@ final class FrontendDraft {
         }
     }
 
-    /** What a section inherits; bind lines, captures and rules are its own. */
+    /** What a section inherits; bind and use_backend lines are its own. */
     FrontendDraft copy() {
         FrontendDraft copy = new FrontendDraft();
         copy.maxConn = maxConn;
@@ -72,6 +72,13 @@ final class FrontendDraft {
         copy.monitorUri = monitorUri;
         copy.uniqueIdFormat = uniqueIdFormat;
         copy.uniqueIdHeader = uniqueIdHeader;
+        copy.requestCaptures.addAll(requestCaptures);
         return copy;
+    }
+
+    /** Adds a slot for requests and returns its number: they count in the order of the lines. */
+    int declareCapture(int maxLength) {
+        requestCaptures.add(new Captures.Slot(null, maxLength));
+        return requestCaptures.size() - 1;
     }
 }

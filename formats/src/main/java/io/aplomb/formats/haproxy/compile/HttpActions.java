@@ -158,7 +158,8 @@ final class HttpActions {
     private HttpAction capture(Line line, RuleSite site) throws Refusal {
         SampleExpression value = expression(line, site);
         if (line.takeIf("id")) {
-            return new HttpAction.Capture(value, 0, line.integer("a slot", 0, MAX_CAPTURE_CHARS));
+            return new HttpAction.Capture(
+                    value, line.integer("a slot", 0, MAX_CAPTURE_CHARS), false);
         }
         line.oneOf("word", List.of("len", "id"));
         int length = line.integer("a length", 1, MAX_CAPTURE_CHARS);
@@ -168,7 +169,7 @@ final class HttpActions {
                     "'capture ... len' needs a frontend's request",
                     "declare a slot with 'declare capture' and write: capture EXPRESSION id N");
         }
-        return new HttpAction.Capture(value, length, -1);
+        return new HttpAction.Capture(value, site.proxy().frontend.declareCapture(length), true);
     }
 
     /** Tracking, which is too late once the response is being sent. */

@@ -35,13 +35,23 @@ final class RulesDraft {
         copy.tcpRequestSession.addAll(tcpRequestSession);
         copy.tcpRequestContent.addAll(tcpRequestContent);
         copy.tcpResponseContent.addAll(tcpResponseContent);
-        copy.httpRequest.addAll(httpRequest);
-        copy.httpResponse.addAll(httpResponse);
-        copy.httpAfterResponse.addAll(httpAfterResponse);
+        inherit(httpRequest, copy.httpRequest);
+        inherit(httpResponse, copy.httpResponse);
+        inherit(httpAfterResponse, copy.httpAfterResponse);
         copy.redirects.addAll(redirects);
         copy.inspectDelayMs = inspectDelayMs;
         copy.responseInspectDelayMs = responseInspectDelayMs;
         return copy;
+    }
+
+    /** The {@code strict-mode} of a defaults section ends with its rules. */
+    private static void inherit(List<Rule<HttpAction>> defaults, List<Rule<HttpAction>> own) {
+        own.addAll(defaults);
+        if (defaults.stream().anyMatch(rule -> rule.action() instanceof HttpAction.StrictMode)) {
+            own.add(
+                    new Rule<>(
+                            new HttpAction.StrictMode(true), null, defaults.getLast().position()));
+        }
     }
 
     void noteHttpRule(Word at) {

@@ -218,7 +218,8 @@ final class TcpRuleDirectives {
     private TcpAction capture(Line line, RuleSite site) throws Refusal {
         var value = load.expressions().expression(line, site.point());
         line.oneOf("word", List.of("len"));
-        return new TcpAction.Capture(value, line.integer("a length", 1, MAX_CAPTURE_CHARS));
+        int length = line.integer("a length", 1, MAX_CAPTURE_CHARS);
+        return new TcpAction.Capture(value, site.proxy().frontend.declareCapture(length));
     }
 
     private static TcpAction switchMode(Line line, RuleSite site) throws Refusal {

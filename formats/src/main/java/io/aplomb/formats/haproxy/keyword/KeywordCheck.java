@@ -62,6 +62,16 @@ public final class KeywordCheck {
                     "option",
                     "usesrc");
 
+    /** Marked "(!)" in manual 4.1: a defaults section takes them only if it has a name. */
+    private static final Set<String> RULES =
+            Set.of(
+                    "acl",
+                    "http-request",
+                    "http-response",
+                    "http-after-response",
+                    "tcp-request",
+                    "tcp-response");
+
     private final KeywordTable table;
     private final Diagnostics diagnostics;
 
@@ -164,6 +174,18 @@ public final class KeywordCheck {
     }
 
     private boolean standsRight(Section section, Keyword keyword, Word at) {
+        if (section.kind() == SectionKind.DEFAULTS
+                && section.nameWord() == null
+                && RULES.contains(at.text())) {
+            diagnostics.error(
+                    at.position(),
+                    at.width(),
+                    "'"
+                            + keyword.name()
+                            + "' is not allowed in a 'defaults' section without a name",
+                    "write for example: defaults common");
+            return false;
+        }
         if (keyword.scope() != Scope.PROXY || keyword.sections().contains(section.kind())) {
             return true;
         }

@@ -8,8 +8,10 @@ import io.aplomb.formats.haproxy.syntax.ConfigSource;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.BackendPart;
 import io.aplomb.model.proxy.Holding;
+import io.aplomb.model.proxy.LogRing;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.ProxyConfig;
+import io.aplomb.model.proxy.SendProxy;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -118,6 +120,30 @@ class HaproxyConfigTest {
                 .extracting(proxy -> Check.present(proxy.backend(), "backend").hold())
                 .containsExactly(
                         new Holding(30_000, 10_000, 64 << 20), new Holding(60_000, 5, 1_024), null);
+    }
+
+    @Test
+    void load_ruleInDefaultsWithoutAName_isRefused() {
+        LoadResult result = load("defaults\n mode http\n http-request deny\nlisten f\n bind :80\n");
+
+        assertThat(result.config()).isNull();
+        assertThat(rendered(result)).contains("test.cfg:3:2", "section without a name");
+    }
+
+    @Test
+    void load_serverOfARing_takesSourceAndProxyHeaderButIsNotChecked() {
+        String text =
+                "ring r\n server s 192.0.2.1:514 check source 192.0.2.9 send-proxy-v2\nlisten f\n bind :80\n";
+
+        LogRing.Receiver receiver =
+                compiled(text).logs().allRings().stream()
+                        .flatMap(ring -> ring.receivers().stream())
+                        .findFirst()
+                        .orElseThrow();
+
+        assertThat(Check.present(receiver.source(), "source").text()).startsWith("192.0.2.9");
+        assertThat(receiver.sendProxy()).isEqualTo(SendProxy.Version.V2);
+        assertThat(rendered(load(text))).contains("'check' has no effect");
     }
 
     private static ProxyConfig compiled(String text) {

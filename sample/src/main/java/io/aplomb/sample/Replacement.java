@@ -1,15 +1,17 @@
-package io.aplomb.proxy.rules;
+package io.aplomb.sample;
 
-import io.aplomb.sample.RegexGroups;
 import java.util.regex.Matcher;
 
-/** The right-hand side of a {@code replace-} action: {@code \0} to {@code \9} are the groups. */
-final class Replacement {
+/**
+ * The right-hand side of a {@code replace-} action or of {@code regsub}: {@code \0} to {@code \9}
+ * are the groups.
+ */
+public final class Replacement {
 
     private Replacement() {}
 
     /** The text with its references filled in; a group that took no part is empty. */
-    static String expand(Matcher matcher, String template) {
+    public static String expand(Matcher matcher, String template) {
         if (template.indexOf('\\') < 0) {
             return template;
         }

@@ -1,4 +1,4 @@
-package io.aplomb.proxy.rules;
+package io.aplomb.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
