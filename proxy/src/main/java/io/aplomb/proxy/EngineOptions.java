@@ -3,6 +3,7 @@ package io.aplomb.proxy;
 import io.aplomb.base.Clock;
 import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.proxy.net.Transport;
+import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.session.SessionServices;
 import io.aplomb.proxy.stream.TrackingTable;
@@ -33,5 +34,8 @@ public record EngineOptions(
 
         /** Takes a line of the {@code debug} converter, without waiting. */
         default void debug(String sink, String line) {}
+
+        /** Writes a line of the level alert to a backend's log. */
+        default void alert(BackendRuntime backend, String line) {}
     }
 }

@@ -2,6 +2,7 @@ package io.aplomb.proxy;
 
 import io.aplomb.base.Clock;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Gauge;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.proxy.stream.ProcessVariables;
@@ -120,5 +121,10 @@ final class LoopWorld implements StreamWorld {
     @Override
     public void debug(String sink, String line) {
         process.surroundings().debug(sink, line);
+    }
+
+    @Override
+    public void alert(BackendRuntime backend, String line) {
+        process.surroundings().alert(backend, line);
     }
 }

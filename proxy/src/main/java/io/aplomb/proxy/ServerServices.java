@@ -86,6 +86,7 @@ final class ServerServices
 
     private static final long NS_PER_MS = 1_000_000;
     private static final long US_PER_MS = 1_000;
+    private static final int ALERT_LEVEL = 1;
     private static final int ERROR_LEVEL = 3;
     private static final int WARNING_LEVEL = 4;
     private static final int INFO_LEVEL = 6;
@@ -428,6 +429,11 @@ final class ServerServices
     @Override
     public void debug(String sink, String line) {
         logs.debug(sink, wallUs(), line);
+    }
+
+    @Override
+    public void alert(BackendRuntime backend, String line) {
+        logs.log(backend.config().log(), ALERT_LEVEL, wallUs(), line);
     }
 
     @Override

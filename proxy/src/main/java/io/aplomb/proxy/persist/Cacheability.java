@@ -64,12 +64,12 @@ public record Cacheability(boolean cacheable, boolean withCookies) {
 
     private static boolean isCacheable(HttpMethod method, int status) {
         return switch (method) {
-            case GET, HEAD ->
+            case GET, HEAD, OPTIONS, TRACE ->
                     switch (status) {
                         case 200, 203, 204, 206, 300, 301, 404, 405, 410, 414, 501 -> true;
                         default -> false;
                     };
-            case POST, PUT, DELETE, OPTIONS, TRACE, PATCH, CONNECT, OTHER -> false;
+            case POST, PUT, DELETE, PATCH, CONNECT, OTHER -> false;
         };
     }
 }

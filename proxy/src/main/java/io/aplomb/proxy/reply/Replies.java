@@ -76,7 +76,8 @@ public final class Replies {
                 HttpHead head = begin(stream, code, code == 303 ? "See Other" : "Found");
                 add(head, "cache-control", "no-cache");
                 add(head, "content-length", "0");
-                add(head, "location", url); stream.figures().status(status);
+                add(head, "location", url);
+                stream.figures().status(status);
                 yield Wire.finish(stream, NO_BODY, mayKeep).loggedAs(code, status);
             }
             case ErrorReply.Computed(var reply) -> reply(reply, stream, mayKeep);

@@ -69,6 +69,11 @@ public final class ResponsePhases {
             return ended(Verdict.Plain.FAILED, stream);
         }
         if (leaksCookies) {
+            stream.world()
+                    .alert(
+                            backend,
+                            "Blocking cacheable cookie in response from instance %s, server %s."
+                                    .formatted(backend.name(), stream.figures().serverName()));
             return ended(new Verdict.Deny(BLOCKED), stream);
         }
         return Verdict.Plain.CONTINUE;

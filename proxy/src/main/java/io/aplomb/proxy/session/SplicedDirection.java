@@ -1,9 +1,8 @@
 package io.aplomb.proxy.session;
 
-import io.aplomb.proxy.runtime.BackendRuntime;
-import io.aplomb.base.Check;
 import io.aplomb.model.proxy.SocketOptions.Splice;
 import io.aplomb.proxy.net.Splicer;
+import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.Stream;
@@ -85,7 +84,9 @@ public final class SplicedDirection implements Splicer.Owner {
         } else {
             stream.figures().addToClient(bytes);
         }
-        BackendRuntime backend = stream.backendRuntime(); if (backend != null && backend.isHttp()) { countTunnel(backend, bytes);
+        BackendRuntime backend = stream.backendRuntime();
+        if (backend != null && backend.isHttp()) {
+            countTunnel(backend, bytes);
         }
         progress.run();
     }
@@ -96,8 +97,6 @@ public final class SplicedDirection implements Splicer.Owner {
         stream.frontendRuntime()
                 .counters()
                 .add(loop, up ? Counter.H1_SPLICED_IN : Counter.H1_SPLICED_OUT, bytes);
-        backend
-                .counters()
-                .add(loop, up ? Counter.H1_SPLICED_OUT : Counter.H1_SPLICED_IN, bytes);
+        backend.counters().add(loop, up ? Counter.H1_SPLICED_OUT : Counter.H1_SPLICED_IN, bytes);
     }
 }

@@ -310,7 +310,7 @@ public final class StreamFigures implements LogFacts {
 
     @Override
     public String terminationState() {
-        BackendRuntime backend = stream.backendRuntime();
+        BackendRuntime backend = stream.backend();
         CookiePersistence cookie = backend == null ? null : backend.part().cookie();
         return stream.termination()
                 .text(

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.stream;
 
+import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.RunningProxies;
 import io.aplomb.sample.facts.ProcessFacts;
 import io.aplomb.sample.facts.UserLists;
@@ -46,4 +47,7 @@ public interface StreamWorld {
 
     /** Takes a line of the {@code debug} converter. */
     default void debug(String sink, String line) {}
+
+    /** Writes a line of the level alert to a backend's log. */
+    default void alert(BackendRuntime backend, String line) {}
 }

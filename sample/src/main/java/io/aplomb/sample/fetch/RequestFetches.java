@@ -10,6 +10,7 @@ import static io.aplomb.sample.SampleType.SINT;
 
 import io.aplomb.base.hash.KeyHash;
 import io.aplomb.base.net.IpAddress;
+import io.aplomb.http.Authority;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
 import io.aplomb.sample.CompiledFetch;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestFetches {
 
     private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
 
     private RequestFetches() {}
 
@@ -183,7 +185,8 @@ final class RequestFetches {
         String authority = head.authority();
         int colon = portColon(authority);
         String port = colon < 0 ? "" : authority.substring(colon + 1);
-        return port.matches("\\d{1,5}") ? Long.parseLong(port) : HTTP_PORT;
+        int implied = Authority.scheme(head).equalsIgnoreCase("https") ? HTTPS_PORT : HTTP_PORT;
+        return port.matches("\\d{1,5}") ? Long.parseLong(port) : implied;
     }
 
     private static int portColon(String authority) {
