@@ -147,7 +147,7 @@ final class CheckMeter {
     }
 
     CheckFigures figures(boolean maintained) {
-        boolean paused = !agent && enabled && maintained;
+        boolean paused = !agent && configured && maintained;
         return new CheckFigures(
                 agent, configured, enabled, paused, inProgress, rise, fall, health, last);
     }

@@ -288,15 +288,15 @@ final class StateMachine {
             AdminMode mode, boolean wasUp, boolean wasDraining, List<HealthEffect> effects) {
         justAdded = false;
         check.aborted();
-        check.health(0);
-        String via =
+String via =
                 switch (mode) {
                     case INHERITED_MAINT -> " via " + trackedName();
                     case RESOLUTION_MAINT -> " (" + unresolved + ")";
                     case FORCED_MAINT, FORCED_DRAIN, INHERITED_DRAIN -> "";
                 };
         if (wasUp) {
-            timesDown++;
+check.health(0);
+timesDown++;
             effects.add(
                     new HealthEffect.Log(
                             gravity(wasDraining),

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.persist;
 
+import io.aplomb.sample.Octets;
 import io.aplomb.base.hash.XxHash;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.proxy.runtime.BackendRuntime;
@@ -41,7 +42,8 @@ public final class ServerCookie {
         if (address == null) {
             return null;
         }
-        byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
+        // From a file it comes as octets, from the runtime socket as text.
+byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
         byte[] addressBytes = address.toBytes();
         ByteBuffer input =
                 ByteBuffer.allocate(keyBytes.length + addressBytes.length + Integer.BYTES)

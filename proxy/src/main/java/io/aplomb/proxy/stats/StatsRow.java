@@ -1,5 +1,6 @@
 package io.aplomb.proxy.stats;
 
+import io.aplomb.sample.Octets;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -82,10 +83,10 @@ public record StatsRow(RowKind kind, int proxyId, int id, Map<Column, Value> val
             return this;
         }
 
-        /** Nothing is stored for null. */
+        /** Nothing is stored for null. Texts of the configuration and of servers come as octets. */
         Builder put(Column column, @Nullable String text) {
             if (text != null) {
-                values.put(column, new Value.Text(text));
+                values.put(column, new Value.Text(Octets.decodeUtf8(text)));
             }
             return this;
         }

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.tls;
 
+import io.aplomb.sample.Octets;
 import io.aplomb.sample.fetch.DistinguishedName;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -74,7 +75,7 @@ final class CertificateText {
     }
 
     static String name(X500Principal principal) {
-        return DistinguishedName.of(principal.getEncoded()).oneLine();
+        return Octets.decodeUtf8(DistinguishedName.of(principal.getEncoded()).oneLine());
     }
 
     private static String alternatives(X509Certificate certificate) {

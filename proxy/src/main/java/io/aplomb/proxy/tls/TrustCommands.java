@@ -88,14 +88,14 @@ public final class TrustCommands {
         int number = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
         String name = parts[0];
         if (begun != null && name.equals("*" + begun.file)) {
-            return head(name, "Unused") + details(begun.bundle, number);
+            return describe(name, begun.bundle, false, number);
         }
         PemBundle bundle = files.get(name);
         if (bundle == null) {
             return "Can't display the " + kind.name + " file : Not found!\n";
         }
         boolean used = new FileUses(running.get()).ofTrust(name) > 0;
-        return head(name, used ? "Used" : "Unused") + details(bundle, number);
+        return describe(name, bundle, used, number);
     }
 
     private String line(String name, PemBundle bundle) {
@@ -104,9 +104,14 @@ public final class TrustCommands {
                 : name + "\n";
     }
 
-    private static String head(String name, String status) {
-        return "Filename: %s\nStatus: %s\n".formatted(name, status);
-    }
+    private String describe(String name, PemBundle bundle, boolean used, int number) {
+String details = details(bundle, number);
+if (details.isEmpty() && (kind == Kind.CA || !kind.isEmpty(bundle))) {
+return "";
+}
+String status = details.isEmpty() ? "Empty" : used ? "Used" : "Unused";
+return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
+}
 
     /**
      * @param number of the only one wanted, 0 for all

@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
+import io.aplomb.sample.Octets;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.StatsPage;
@@ -40,7 +41,7 @@ final class StatsDirectives {
                 "show-desc",
                 (line, stats) ->
                         stats.showDescription =
-                                line.hasNext() ? line.restText("a text") : description());
+                                line.hasNext() ? Octets.decodeUtf8(line.restText("a text")) : description());
         registry.on("stats admin", this::admin);
     }
 
