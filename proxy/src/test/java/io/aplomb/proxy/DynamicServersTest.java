@@ -138,21 +138,25 @@ class DynamicServersTest {
         }
     }
 
-@Test
-void textsBeyondAscii_areEncodedOnce() throws Exception {
-String config = ServerUnderTest.global("description \\xc3\\xa9t\\xc3\\xa9") + """
+    @Test
+    void textsBeyondAscii_areEncodedOnce() throws Exception {
+        String config =
+                ServerUnderTest.global("description \\xc3\\xa9t\\xc3\\xa9")
+                        + """
                 backend b
                     cookie s insert dynamic
                     dynamic-cookie-key \\xc3\\xa9
                     server s 127.0.0.1:1
                     server t 127.0.0.1:2 cookie \\xc3\\xa8
                 """;
-String cookieOfHaproxy = ",9d41b6cd036a3724,";
-try (var proxy = ServerUnderTest.start(config)) {
-assertThat(proxy.server().command("show info; show stat")).contains(": \u00e9t\u00e9\n", ",\u00e8,", cookieOfHaproxy);
-assertThat(proxy.server().command("set dynamic-cookie-key backend b \u00e9; show stat")).contains(cookieOfHaproxy);
-}
-}
+        String cookieOfHaproxy = ",9d41b6cd036a3724,";
+        try (var proxy = ServerUnderTest.start(config)) {
+            assertThat(proxy.server().command("show info; show stat"))
+                    .contains(": \u00e9t\u00e9\n", ",\u00e8,", cookieOfHaproxy);
+            assertThat(proxy.server().command("set dynamic-cookie-key backend b \u00e9; show stat"))
+                    .contains(cookieOfHaproxy);
+        }
+    }
 
     private Path write(String text) throws IOException {
         return Files.move(

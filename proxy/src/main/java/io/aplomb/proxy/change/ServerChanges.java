@@ -127,7 +127,9 @@ public final class ServerChanges {
                                 .standbyTls(server.backendRuntime().name(), line.name());
         if (settings == null) {
             throw new RefusedChangeException(
-                    server.isDynamic() ? "'set server <srv> ssl' not supported on dynamic servers\n" : "'set server <srv> ssl' cannot be set.  default-server should define ssl settings\n");
+                    server.isDynamic()
+                            ? "'set server <srv> ssl' not supported on dynamic servers\n"
+                            : "'set server <srv> ssl' cannot be set.  default-server should define ssl settings\n");
         }
         prepareTls(settings, line.position());
         if (line.anyTls() == null) {

@@ -288,15 +288,15 @@ final class StateMachine {
             AdminMode mode, boolean wasUp, boolean wasDraining, List<HealthEffect> effects) {
         justAdded = false;
         check.aborted();
-String via =
+        String via =
                 switch (mode) {
                     case INHERITED_MAINT -> " via " + trackedName();
                     case RESOLUTION_MAINT -> " (" + unresolved + ")";
                     case FORCED_MAINT, FORCED_DRAIN, INHERITED_DRAIN -> "";
                 };
         if (wasUp) {
-check.health(0);
-timesDown++;
+            check.health(0);
+            timesDown++;
             effects.add(
                     new HealthEffect.Log(
                             gravity(wasDraining),

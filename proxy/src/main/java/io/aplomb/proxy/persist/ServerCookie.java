@@ -1,10 +1,10 @@
 package io.aplomb.proxy.persist;
 
-import io.aplomb.sample.Octets;
 import io.aplomb.base.hash.XxHash;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import io.aplomb.sample.Octets;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,7 @@ public final class ServerCookie {
             return null;
         }
         // From a file it comes as octets, from the runtime socket as text.
-byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
+        byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
         byte[] addressBytes = address.toBytes();
         ByteBuffer input =
                 ByteBuffer.allocate(keyBytes.length + addressBytes.length + Integer.BYTES)

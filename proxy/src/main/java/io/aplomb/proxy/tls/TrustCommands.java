@@ -105,13 +105,13 @@ public final class TrustCommands {
     }
 
     private String describe(String name, PemBundle bundle, boolean used, int number) {
-String details = details(bundle, number);
-if (details.isEmpty() && (kind == Kind.CA || !kind.isEmpty(bundle))) {
-return "";
-}
-String status = details.isEmpty() ? "Empty" : used ? "Used" : "Unused";
-return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
-}
+        String details = details(bundle, number);
+        if (details.isEmpty() && (kind == Kind.CA || !kind.isEmpty(bundle))) {
+            return "";
+        }
+        String status = details.isEmpty() ? "Empty" : used ? "Used" : "Unused";
+        return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
+    }
 
     /**
      * @param number of the only one wanted, 0 for all

@@ -42,7 +42,9 @@ final class GlobalDirectives {
         registry.on("uid", (line, global) -> global.uid = number(line, "a user number"));
         registry.on("gid", (line, global) -> global.gid = number(line, "a group number"));
         registry.on("node", (line, global) -> global.node = only(line, "a name"));
-        registry.on("description", (line, global) -> global.description = Octets.decodeUtf8(line.restText("a text")));
+        registry.on(
+                "description",
+                (line, global) -> global.description = Octets.decodeUtf8(line.restText("a text")));
         registry.on("localpeer", (line, global) -> global.localPeer = only(line, "a peer name"));
         registry.on("external-check", (line, global) -> global.externalCheck = true);
         registry.on("zero-warning", (line, global) -> global.zeroWarning = true);

@@ -17,7 +17,9 @@ final class ProxyDirectives {
         registry.on("mode", ProxyDirectives::mode);
         registry.on("disabled", (line, proxy) -> proxy.disabled = true);
         registry.on("enabled", (line, proxy) -> proxy.disabled = false);
-        registry.on("description", (line, proxy) -> proxy.description = Octets.decodeUtf8(line.restText("a text")));
+        registry.on(
+                "description",
+                (line, proxy) -> proxy.description = Octets.decodeUtf8(line.restText("a text")));
         registry.on(
                 "id",
                 (line, proxy) -> {

@@ -1,9 +1,9 @@
 package io.aplomb.formats.haproxy.compile;
 
-import io.aplomb.sample.Octets;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.StatsPage;
+import io.aplomb.sample.Octets;
 import io.aplomb.sample.UsePoint;
 import io.aplomb.sample.acl.Condition;
 
@@ -41,7 +41,9 @@ final class StatsDirectives {
                 "show-desc",
                 (line, stats) ->
                         stats.showDescription =
-                                line.hasNext() ? Octets.decodeUtf8(line.restText("a text")) : description());
+                                line.hasNext()
+                                        ? Octets.decodeUtf8(line.restText("a text"))
+                                        : description());
         registry.on("stats admin", this::admin);
     }
 
