@@ -1,5 +1,6 @@
 package io.aplomb.formats.haproxy.compile;
 
+import io.aplomb.model.proxy.StatsPage;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.BackendPart;
@@ -154,13 +155,17 @@ final class Assembler {
                 log(draft),
                 rules(draft),
                 draft.errors.isEmpty() ? ErrorReplies.NONE : new ErrorReplies(draft.errors),
-                draft.stats.build(),
+                draft.disabled || !draft.readsHttp() ? StatsPage.NONE : draft.stats.build(),
                 draft.stickTable == null ? null : table(draft.stickTable),
                 draft.hasFrontend() ? frontend(draft) : null,
                 draft.hasBackend() ? backend(draft) : null);
     }
 
     private RuleSets rules(ProxyDraft draft) {
+if (draft.disabled) {
+// A frontend can still choose it, and must get 503, not what a rule would answer.
+return new RulesDraft().build();
+}
         if (load.global().rejectsPrivilegedPorts && draft.hasFrontend()) {
             draft.rules.tcpRequestConnection.addFirst(load.expressions().ofPrivilegedPorts(draft));
         }

@@ -119,7 +119,9 @@ final class Expressions {
             table.declareBroken(name.text());
             throw new Refusal(); // said already, with all other placeholders
         }
-        Criterion criterion = acls.parse(plain(line.rest()), name.position(), diagnostics);
+        // As in HAProxy, an empty word is the end: an unset variable must not become a pattern.
+List<Word> words = line.rest().stream().takeWhile(word -> !word.text().isEmpty()).toList();
+Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
         if (criterion == null) {
             table.declareBroken(name.text());
             throw new Refusal();
@@ -254,7 +256,11 @@ final class Expressions {
     private void note(SampleExpression expression, Word at, UsePoint point) {
         expression.references().forEach(reference -> uses.add(new Use(reference, at)));
         Requirement missing = expression.missingAt(point);
-        if (missing != null) {
+        if (missing == Requirement.REQUEST_HEAD && point == UsePoint.RESPONSE) {
+diagnostics.warning(at.position(), at.width(),
+"'%s' reads the request in a rule for responses: it works here, but never matches in HAProxy".formatted(expression.source()),
+"keep the value with: http-request set-var(txn.NAME)");
+} else if (missing != null) {
             diagnostics.warning(
                     at.position(),
                     at.width(),
@@ -264,8 +270,7 @@ final class Expressions {
     }
 
     private static List<io.aplomb.sample.Word> plain(List<Word> words) {
-        return words.stream()
-                .map(word -> new io.aplomb.sample.Word(word.text(), word.position()))
+        return words.stream().map(word -> new io.aplomb.sample.Word(word.text(), word.position()))
                 .toList();
     }
 }

@@ -191,16 +191,19 @@ final class ProxyCheck {
         if (proxy.stats.enabledAt == null) {
             return;
         }
-        if (!proxy.hasFrontend() && proxy.section.kind().isProxy() && !proxy.hasBackend()) {
-            return;
-        }
-        boolean open = proxy.stats.users.isEmpty() && proxy.stats.access.isEmpty();
+        
+        boolean open = proxy.stats.isOpen();
+if (open && proxy.stats.replacesProtected) {
+findings.advice(proxy.stats.enabledAt,
+"this line drops all inherited 'stats' lines, access control included: the page of '%s' is open".formatted(proxy.section.label()),
+"repeat the 'stats auth' or 'stats http-request' lines of the defaults here");
+}
         if (admin != null && open) {
             findings.warning(
                     admin,
                     "whoever meets this condition can stop servers, without a password",
                     "add: stats auth USER:PASSWORD");
-        } else if (open && proxy.hasFrontend()) {
+        } else if (open && proxy.hasFrontend() && !proxy.stats.replacesProtected) {
             findings.notice(
                     proxy.stats.enabledAt,
                     "the statistics at %s are open to everybody who reaches '%s'; 'stats auth"

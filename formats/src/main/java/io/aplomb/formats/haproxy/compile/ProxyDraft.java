@@ -81,9 +81,9 @@ final class ProxyDraft {
     StatsDraft ownStats() {
         if (statsInherited) {
             statsInherited = false;
-            stats = new StatsDraft();
-        }
-        return stats;
+            stats = stats.replacement();
+}
+return stats;
     }
 
     String name() {

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Pattern files and maps, from where all files of a configuration come. */
 record ResolverResources(FileResolver files) implements SampleResources {
 
+/** HAProxy reads a line up to its first CR or NUL. */
+private static final String IGNORED_REST = "[\\r\\x00][^\\n]*";
+
     @Override
     public @Nullable List<String> lines(String path) {
         if (path.startsWith("virt@")) {
@@ -16,7 +19,7 @@ record ResolverResources(FileResolver files) implements SampleResources {
         }
         return switch (files.read(path)) {
             case FileResolver.Content.Octets(Bytes bytes) ->
-                    Octets.text(bytes.toArray()).lines().toList();
+                    Octets.text(bytes.toArray()).replaceAll(IGNORED_REST, "").lines().toList();
             case FileResolver.Content.Unreadable _ -> null;
         };
     }

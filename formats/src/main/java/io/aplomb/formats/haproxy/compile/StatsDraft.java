@@ -17,6 +17,10 @@ final class StatsDraft {
     /** The last {@code stats admin} line. */
     @Nullable Word adminAt;
 
+/** Defaults that these lines replace, directly or not, had accounts or access rules. */
+boolean replacesProtected;
+
+
     String uri = StatsPage.NONE.uri();
     @Nullable String realm;
     long refreshSeconds;
@@ -37,7 +41,17 @@ final class StatsDraft {
         }
     }
 
-    StatsPage build() {
+    /** Whether it has neither accounts nor access rules. */
+boolean isOpen() { return users.isEmpty() && access.isEmpty(); }
+
+/** An empty draft to take the place of this inherited one. */
+StatsDraft replacement() {
+StatsDraft empty = new StatsDraft();
+empty.replacesProtected = replacesProtected || !isOpen();
+return empty;
+}
+
+StatsPage build() {
         if (enabledAt == null) {
             return StatsPage.NONE;
         }

@@ -78,7 +78,7 @@ final class UserListReader {
                     user.password = line.text("a password");
                     user.clear = true;
                 }
-                case "groups" -> user.groups.add(line.take("groups"));
+                case "groups" -> user.groups = List.of(line.take("groups"));
                 default ->
                         throw line.unknown(
                                 word,
@@ -101,7 +101,7 @@ final class UserListReader {
             line.rest();
         }
         if (line.takeIf("users")) {
-            draft.members.put(name.text(), Set.of(line.text("users").split(",")));
+            draft.members.put(name.text(), Set.copyOf(List.of(line.text("users").split(","))));
         }
         line.end();
     }
@@ -116,7 +116,9 @@ final class UserListReader {
         private final String name;
         private String password = "";
         private boolean clear;
-        private final List<Word> groups = new ArrayList<>();
+        
+/** The last {@code groups} of the line, if any. */
+private List<Word> groups = List.of();
 
         DraftUser(String name) {
             this.name = name;
