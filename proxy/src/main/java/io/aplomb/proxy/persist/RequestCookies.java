@@ -28,7 +28,7 @@ public final class RequestCookies {
         if (config == null) {
             return;
         }
-        Cookies cookies = new Cookies();
+        Cookies cookies = new Cookies(); cookies.removeBlanks(request);
         byte[] name = Cookies.name(config.name());
         boolean found = cookies.findInRequest(request, name);
         while (found) {

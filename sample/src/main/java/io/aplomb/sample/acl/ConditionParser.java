@@ -74,8 +74,8 @@ public final class ConditionParser {
                 return null;
             }
             boolean good = true;
-            while (at < words.size()) {
-                good &= word(words.get(at++));
+            // As in HAProxy, an empty word ends the condition.
+while (at < words.size() && !words.get(at).is("")) { good &= word(words.get(at++));
             }
             if (negated) {
                 Word last = words.getLast();

@@ -1,5 +1,6 @@
 package io.aplomb.sample.acl;
 
+import java.util.regex.Pattern;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.sample.Value;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * family are compared as manual section 7.1.6 says.
  */
 final class NetworkIndex<T> implements PatternIndex<T> {
+
+private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
 
     private final Map<Integer, Map<IpAddress, T>> v4ByLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
@@ -40,7 +43,7 @@ final class NetworkIndex<T> implements PatternIndex<T> {
 
     @Override
     public void add(String pattern, T meaning) throws BadPatternException {
-        IpNetwork network = IpNetwork.parse(pattern);
+        IpNetwork network = network(pattern);
         if (network == null) {
             sparse.add(Sparse.of(pattern, meaning));
             return;
@@ -77,7 +80,7 @@ final class NetworkIndex<T> implements PatternIndex<T> {
 
     @Override
     public boolean remove(String pattern) {
-        IpNetwork network = hidesSome ? null : IpNetwork.parse(pattern);
+        IpNetwork network = hidesSome ? null : network(pattern);
         Map<IpAddress, T> home = network == null ? null : family(network).get(network.prefixBits());
         if (network != null && home != null) {
             home.remove(network.address());
@@ -98,4 +101,9 @@ final class NetworkIndex<T> implements PatternIndex<T> {
         }
         return null;
     }
+
+/** In a pattern HAProxy reads an octet with a leading zero as inet_aton(3) does: 010 is 8. */
+private static @Nullable IpNetwork network(String pattern) {
+return IpNetwork.parse(OCTAL_OCTET.matcher(pattern).replaceAll(octet -> Integer.toString(Integer.parseInt(octet.group(), 8))));
+}
 }

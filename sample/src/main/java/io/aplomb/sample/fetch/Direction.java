@@ -54,4 +54,10 @@ enum Direction {
         // In HTTP mode there is a message, and never a payload.
         return payload == null ? head(context) == null : !payload.complete();
     }
+
+/** Whether a rule that waits would see more of the body of an HTTP message. */
+boolean awaitsBody(SampleContext context) {
+Payload body = context.inputIsFinal() ? null : body(context);
+return body != null && !body.complete();
+}
 }

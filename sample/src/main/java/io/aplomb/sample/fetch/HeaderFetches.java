@@ -272,14 +272,11 @@ final class HeaderFetches {
         return Value.of(text).castTo(SINT) instanceof Value.IntValue number ? number : Value.of(0L);
     }
 
-    /** An address, a port after it dropped. */
+    /** An address; a port after one of IPv4 is dropped, and anything else there spoils it. */
     private static @Nullable Value address(String text) {
-        IpAddress address = IpAddress.parse(text);
-        int colon = text.lastIndexOf(':');
-        boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
-        if (address == null && port) {
-            address = IpAddress.parse(text.substring(0, colon));
-        }
-        return address == null ? null : Value.of(address);
-    }
+int colon = text.indexOf(':');
+boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
+IpAddress address = text.startsWith("[") ? null : IpAddress.parse(port ? text.substring(0, colon) : text);
+return address == null ? null : Value.of(address);
+}
 }

@@ -57,7 +57,7 @@ final class PayloadFetches {
         table.fetch(name, aliases)
                 .gives(SINT)
                 .reads(direction.payload)
-                .as(new Moving(context -> buffered(direction, context), direction::mayGrow));
+                .as(new Moving(context -> buffered(direction, context), context -> direction.mayGrow(context) || direction.awaitsBody(context)));
     }
 
     /** In HTTP mode it is the message that waits. */

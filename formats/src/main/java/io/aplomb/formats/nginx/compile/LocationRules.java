@@ -60,12 +60,14 @@ final class LocationRules {
         for (Directive line : lines) {
             Word address = line.at(0);
             boolean all = address.is("all");
+// Leading zeros mean nothing to nginx, and octal to an ACL.
+String network = address.text().replaceAll("(?<![^.])0+(?=[0-9])", "");
             if (line.is("deny")) {
-                answers.page(all ? open : open.and("src", address.text()), address, 403);
+                answers.page(all ? open : open.and("src", network), address, 403);
             } else if (all) {
                 return;
             } else {
-                open = open.andNot("src", address.text());
+                open = open.andNot("src", network);
             }
         }
     }
