@@ -1,5 +1,7 @@
 package io.aplomb.proxy;
 
+import io.aplomb.proxy.net.Loop;
+import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.base.net.IpAddress;
@@ -118,6 +120,7 @@ final class ServerServices
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
     private final Gauge conversations = new Gauge();
+private final LongAdder debugCommands = new LongAdder();
     private final AbandonedSearches abandonedSearches =
             new AbandonedSearches(this::nowMs, this::warnGlobally);
 
@@ -326,7 +329,7 @@ final class ServerServices
                                                 INFO_LEVEL,
                                                 wallUs(),
                                                 line),
-                                () -> steered.loops().all()),
+                                () -> steered.loops().all(), debugCommands),
                         () -> Check.present(changes, "changes of servers"),
                         options.version()));
     }
@@ -351,7 +354,9 @@ final class ServerServices
                         intake::received,
                         InfoField.FAILED_RESOLUTIONS,
                         this::failedResolutions,
-                        InfoField.REGEX_LIMIT_HITS,
+                        InfoField.DEBUG_COMMANDS_ISSUED, debugCommands::sum,
+InfoField.RUN_QUEUE, () -> running.loops().all().stream().mapToLong(Loop::readyTasks).sum(),
+InfoField.TASKS, () -> running.loops().all().stream().mapToLong(Loop::tasks).sum(), InfoField.REGEX_LIMIT_HITS,
                         abandonedSearches::total));
     }
 

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.admin;
 
+import io.aplomb.proxy.net.Loop;
 import io.aplomb.model.proxy.RefusedChangeException;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.List;
@@ -22,7 +23,7 @@ record DebugCommands(Diagnosis diagnosis) {
     String tasks() {
         List<Integer> waiting =
                 diagnosis.loops().get().stream()
-                        .map(loop -> ((SingleThreadEventExecutor) loop.executor()).pendingTasks())
+                        .map(Loop::readyTasks)
                         .toList();
         int total = waiting.stream().mapToInt(Integer::intValue).sum();
         StringBuilder out =

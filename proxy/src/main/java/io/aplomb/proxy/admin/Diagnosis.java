@@ -1,5 +1,6 @@
 package io.aplomb.proxy.admin;
 
+import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.trace.Traces;
 import java.util.List;
@@ -10,5 +11,6 @@ import java.util.function.Supplier;
  * What the commands for finding faults reach.
  *
  * @param log takes a line to the targets of the global section
+ * @param debugCommands counts the {@code debug dev} commands that were run
  */
-public record Diagnosis(Traces traces, Consumer<String> log, Supplier<List<Loop>> loops) {}
+public record Diagnosis(Traces traces, Consumer<String> log, Supplier<List<Loop>> loops, LongAdder debugCommands) {}

@@ -244,7 +244,7 @@ public final class RuntimeCommands {
             case CLEAR_COUNTERS -> clearCounters(rest, session);
             case CLEAR_TABLE -> tables().clear(rest);
             case SET_TABLE -> tables().set(rest);
-            case SHOW_TABLE -> tables().show(rest);
+            case SHOW_TABLE -> showTable(rest, session);
             case DISABLE_FRONTEND -> frontends.disable(rest);
             case ENABLE_FRONTEND -> frontends.enable(rest);
             case SHUTDOWN_FRONTEND -> frontends.shutdown(rest);
@@ -305,10 +305,17 @@ public final class RuntimeCommands {
         };
     }
 
-    private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
+    /** Keys are addresses, cookies or tokens: the level {@code user} learns only how many there are. */
+private String showTable(List<String> rest, CommandSession session) {
+if (rest.isEmpty() || session.isAtLeast(Level.OPERATOR)) { return tables().show(rest); }
+return rest.size() > 1 && rest.get(1).equals("key") ? DENIED : tables().showHeader(rest.getFirst());
+}
+
+private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
             throws RefusedChangeException {
         TraceCommands traces = new TraceCommands(around.diagnosis().traces(), around.rings());
         DebugCommands debug = new DebugCommands(around.diagnosis());
+if (command.words().getFirst().equals("debug")) { around.diagnosis().debugCommands().increment(); }
         return switch (command) {
             case TRACE -> traces.trace(rest);
             case SHOW_TRACE -> traces.show(rest);

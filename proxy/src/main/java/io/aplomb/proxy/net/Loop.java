@@ -1,5 +1,6 @@
 package io.aplomb.proxy.net;
 
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -163,4 +164,10 @@ public final class Loop {
             wakeAt(next);
         }
     }
+
+/** How many tasks it was handed and has not got to. Any thread. */
+public int readyTasks() { return ((SingleThreadEventExecutor) executor).pendingTasks(); }
+
+/** The ready tasks and the timers that are set. Any thread, which may see an older count. */
+public int tasks() { return readyTasks() + timers.size(); }
 }

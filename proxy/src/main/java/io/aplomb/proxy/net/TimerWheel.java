@@ -30,6 +30,8 @@ public final class TimerWheel {
     /** The last tick whose slot was worked off. */
     private long tick;
 
+private int size;
+
     /**
      * @param nowMs where time starts
      */
@@ -96,7 +98,10 @@ public final class TimerWheel {
         return Long.MAX_VALUE;
     }
 
-    private void expireSlot(int slot, long nowMs) {
+    /** How many deadlines are in the wheel, disarmed ones included. */
+int size() { return size; }
+
+private void expireSlot(int slot, long nowMs) {
         Deadline head = slots[slot];
         slots[slot] = null;
         occupied[slot / WORD_BITS] &= ~(1L << (slot % WORD_BITS));
@@ -112,7 +117,7 @@ public final class TimerWheel {
                 detached.previous = null;
             }
             current.next = null;
-            current.slot = -1;
+            current.slot = -1; size--;
             revisit(current, nowMs);
         }
     }
@@ -136,7 +141,7 @@ public final class TimerWheel {
         long placedTick = Math.min(dueTick, tick + SLOTS - 1);
         int slot = (int) (placedTick & (SLOTS - 1));
         deadline.placedMs = placedTick * TICK_MS;
-        deadline.slot = slot;
+        deadline.slot = slot; size++;
         deadline.previous = null;
         Deadline head = slots[slot];
         deadline.next = head;
@@ -163,7 +168,7 @@ public final class TimerWheel {
                 occupied[deadline.slot / WORD_BITS] &= ~(1L << (deadline.slot % WORD_BITS));
             }
         }
-        deadline.slot = -1;
+        deadline.slot = -1; size--;
         deadline.previous = null;
         deadline.next = null;
     }

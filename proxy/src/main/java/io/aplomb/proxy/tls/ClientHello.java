@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serverName as it was sent (RFC 6066 section 3), null for none
  * @param protocols of ALPN (RFC 7301)
+ * @param namesSession it brings a session id, and no ticket that would count instead (RFC 5077 section 3.4)
  */
-record ClientHello(@Nullable String serverName, List<String> protocols, ClientOffer offer) {
+record ClientHello(@Nullable String serverName, List<String> protocols, boolean namesSession, ClientOffer offer) {
 
     private static final int RANDOM_BYTES = 32;
     private static final int SERVER_NAME = 0;
@@ -30,14 +31,15 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
     private static final int POINT_FORMATS = 11;
     private static final int SIGNATURES = 13;
     private static final int ALPN = 16;
-    private static final int VERSIONS = 43;
+    private static final int TICKET = 35;
+private static final int VERSIONS = 43;
     private static final int TLS_1_0 = 0x0301;
 
     /** The low byte of the signature schemes of ECDSA. */
     private static final int ECDSA = 3;
 
     /** Stands for what is no hello; the engine says what is wrong with it. */
-    static final ClientHello UNREADABLE = of(0, Unpooled.EMPTY_BUFFER, Map.of());
+    static final ClientHello UNREADABLE = of(0, false, Unpooled.EMPTY_BUFFER, Map.of());
 
     /** Reads the message behind its type and length; throws nothing, whatever the bytes. */
     static ClientHello read(ByteBuf message) {
@@ -45,7 +47,7 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
             ByteBuf in = message.slice();
             int version = in.readUnsignedShort();
             in.skipBytes(RANDOM_BYTES);
-            in.skipBytes(in.readUnsignedByte()); // session id
+            boolean hasId = in.readSlice(in.readUnsignedByte()).isReadable();
             ByteBuf ciphers = vector16(in);
             in.skipBytes(in.readUnsignedByte()); // compression methods
             ByteBuf rest = in.isReadable() ? vector16(in) : in;
@@ -53,13 +55,13 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
             while (rest.isReadable()) {
                 extensions.put(rest.readUnsignedShort(), vector16(rest));
             }
-            return of(version, ciphers, extensions);
+            return of(version, hasId, ciphers, extensions);
         } catch (IndexOutOfBoundsException truncated) {
             return UNREADABLE;
         }
     }
 
-    private static ClientHello of(int version, ByteBuf ciphers, Map<Integer, ByteBuf> extensions) {
+    private static ClientHello of(int version, boolean hasId, ByteBuf ciphers, Map<Integer, ByteBuf> extensions) {
         ByteBuf names = vector16(extensions.get(SERVER_NAME));
         String name = names.isReadable() && names.readByte() == 0 ? text(vector16(names)) : null;
         List<String> protocols = new ArrayList<>();
@@ -71,8 +73,7 @@ record ClientHello(@Nullable String serverName, List<String> protocols, ClientOf
         extensions.keySet().forEach(type -> types.putShort(type.shortValue()));
         return new ClientHello(
                 name,
-                protocols,
-                new ClientOffer(
+                protocols, hasId && !extensions.getOrDefault(TICKET, Unpooled.EMPTY_BUFFER).isReadable(), new ClientOffer(
                         version,
                         XxHash.hash64(ByteBufUtil.getBytes(ciphers), 0),
                         copy(ciphers),

@@ -2,6 +2,7 @@ package io.aplomb.proxy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.LoopTuning;
 import io.aplomb.model.proxy.StatsSocket.Level;
@@ -53,7 +54,7 @@ class RuntimeCommandsTest {
                         new CertificateRenewals(InstantSource.system()),
                         _ -> "",
                         new Rings(),
-                        new Diagnosis(new Traces((_, _) -> {}), _ -> {}, List::of),
+                        new Diagnosis(new Traces((_, _) -> {}), _ -> {}, List::of, new LongAdder()),
                         () -> {
                             throw new AssertionError("no engine here");
                         },
