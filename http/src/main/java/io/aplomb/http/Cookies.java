@@ -254,31 +254,33 @@ public final class Cookies {
         return new String(head.array(), from, end - from, StandardCharsets.ISO_8859_1);
     }
 
-/** Removes the blanks around the {@code =} of each cookie; attributes stay as they are. */
-public void removeBlanks(HttpHead head) {
-for (int i = nextField(head, 0); i >= 0; i = nextField(head, i + 1)) { removeBlanks(head, i); }
-}
+    /** Removes the blanks around the {@code =} of each cookie; attributes stay as they are. */
+    public void removeBlanks(HttpHead head) {
+        for (int i = nextField(head, 0); i >= 0; i = nextField(head, i + 1)) {
+            removeBlanks(head, i);
+        }
+    }
 
-private void removeBlanks(HttpHead head, int field) {
-int copied = head.valueOffset(field);
-int end = copied + head.valueLength(field);
-StringBuilder tight = null;
-scanAt = copied;
-while (nextPair(head.array(), end)) {
-if (hasValue && valueOffset > nameEnd + 1 && head.array()[pairOffset] != '$') {
-tight = tight == null ? new StringBuilder() : tight;
-tight.append(text(head, copied, nameEnd)).append('=');
-copied = valueOffset;
-}
-scanAt = head.isRequest() ? pairEnd : endOfAttributes(head, field);
-}
-if (tight != null) {
-// Without room the field stays as it came, and means the same.
-boolean _ = head.setValueAt(field, tight + text(head, copied, end));
-}
-}
+    private void removeBlanks(HttpHead head, int field) {
+        int copied = head.valueOffset(field);
+        int end = copied + head.valueLength(field);
+        StringBuilder tight = null;
+        scanAt = copied;
+        while (nextPair(head.array(), end)) {
+            if (hasValue && valueOffset > nameEnd + 1 && head.array()[pairOffset] != '$') {
+                tight = tight == null ? new StringBuilder() : tight;
+                tight.append(text(head, copied, nameEnd)).append('=');
+                copied = valueOffset;
+            }
+            scanAt = head.isRequest() ? pairEnd : endOfAttributes(head, field);
+        }
+        if (tight != null) {
+            // Without room the field stays as it came, and means the same.
+            boolean _ = head.setValueAt(field, tight + text(head, copied, end));
+        }
+    }
 
-private static int nextField(HttpHead head, int from) {
-return head.isRequest() ? head.indexOf(FieldName.COOKIE, from) : nextSetting(head, from);
-}
+    private static int nextField(HttpHead head, int from) {
+        return head.isRequest() ? head.indexOf(FieldName.COOKIE, from) : nextSetting(head, from);
+    }
 }

@@ -1,7 +1,5 @@
 package io.aplomb.proxy;
 
-import io.aplomb.proxy.net.Loop;
-import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.base.Check;
 import io.aplomb.base.Clock;
 import io.aplomb.base.net.IpAddress;
@@ -35,6 +33,7 @@ import io.aplomb.proxy.log.LogDispatcher;
 import io.aplomb.proxy.log.LogIdentity;
 import io.aplomb.proxy.log.LogIntake;
 import io.aplomb.proxy.log.RequestLog;
+import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.news.RequestNews;
 import io.aplomb.proxy.news.ServerNews;
 import io.aplomb.proxy.peers.Peers;
@@ -74,6 +73,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +120,7 @@ final class ServerServices
     private volatile @Nullable ServerChanges changes;
     private volatile List<ServersFileWatch> serversFiles = List.of();
     private final Gauge conversations = new Gauge();
-private final LongAdder debugCommands = new LongAdder();
+    private final LongAdder debugCommands = new LongAdder();
     private final AbandonedSearches abandonedSearches =
             new AbandonedSearches(this::nowMs, this::warnGlobally);
 
@@ -329,7 +329,8 @@ private final LongAdder debugCommands = new LongAdder();
                                                 INFO_LEVEL,
                                                 wallUs(),
                                                 line),
-                                () -> steered.loops().all(), debugCommands),
+                                () -> steered.loops().all(),
+                                debugCommands),
                         () -> Check.present(changes, "changes of servers"),
                         options.version()));
     }
@@ -354,9 +355,13 @@ private final LongAdder debugCommands = new LongAdder();
                         intake::received,
                         InfoField.FAILED_RESOLUTIONS,
                         this::failedResolutions,
-                        InfoField.DEBUG_COMMANDS_ISSUED, debugCommands::sum,
-InfoField.RUN_QUEUE, () -> running.loops().all().stream().mapToLong(Loop::readyTasks).sum(),
-InfoField.TASKS, () -> running.loops().all().stream().mapToLong(Loop::tasks).sum(), InfoField.REGEX_LIMIT_HITS,
+                        InfoField.DEBUG_COMMANDS_ISSUED,
+                        debugCommands::sum,
+                        InfoField.RUN_QUEUE,
+                        () -> running.loops().all().stream().mapToLong(Loop::readyTasks).sum(),
+                        InfoField.TASKS,
+                        () -> running.loops().all().stream().mapToLong(Loop::tasks).sum(),
+                        InfoField.REGEX_LIMIT_HITS,
                         abandonedSearches::total));
     }
 

@@ -169,9 +169,10 @@ class ShownFiguresTest {
         }
     }
 
-@Test
-void sessionIds_ofThisListenerAndOfAnother_countAsLookupsAndMisses() throws Exception {
-String config = """
+    @Test
+    void sessionIds_ofThisListenerAndOfAnother_countAsLookupsAndMisses() throws Exception {
+        String config =
+                """
                 listen f
                     bind 127.0.0.1:%1$d
                     option httpclose
@@ -185,34 +186,49 @@ String config = """
                     bind 127.0.0.1:%3$d ssl crt %5$s no-tls-tickets
                     bind 127.0.0.1:%4$d ssl crt %6$s no-tls-tickets
                     http-request return
-                """.formatted(port, Ports.free(), Ports.free(), Ports.free(), ServerUnderTest.certificate("site-pkcs1.pem"), ServerUnderTest.certificate("self-pkcs8.pem"));
-try (ServerUnderTest running = ServerUnderTest.onOneLoop(config)) {
-get("/"); get("/");
-awaitShown(running, "show info", "SslCacheLookups: 1\nSslCacheMisses: 0");
+                """
+                        .formatted(
+                                port,
+                                Ports.free(),
+                                Ports.free(),
+                                Ports.free(),
+                                ServerUnderTest.certificate("site-pkcs1.pem"),
+                                ServerUnderTest.certificate("self-pkcs8.pem"));
+        try (ServerUnderTest running = ServerUnderTest.onOneLoop(config)) {
+            get("/");
+            get("/");
+            awaitShown(running, "show info", "SslCacheLookups: 1\nSslCacheMisses: 0");
 
-running.server().command("disable server relay/a");
-get("/");
-awaitShown(running, "show info", "SslCacheLookups: 2\nSslCacheMisses: 1");
-}}
+            running.server().command("disable server relay/a");
+            get("/");
+            awaitShown(running, "show info", "SslCacheLookups: 2\nSslCacheMisses: 1");
+        }
+    }
 
-@Test
-void timersAndDebugCommands_areCounted() throws Exception {
-String config = "listen f\n bind 127.0.0.1:%d\n timeout client 5m\n".formatted(port);
-try (ServerUnderTest running = ServerUnderTest.start(config); Wire client = ScriptedClient.connect(port)) {
-client.send("GET");
-running.server().command("expert-mode on; debug dev write 1");
+    @Test
+    void timersAndDebugCommands_areCounted() throws Exception {
+        String config = "listen f\n bind 127.0.0.1:%d\n timeout client 5m\n".formatted(port);
+        try (ServerUnderTest running = ServerUnderTest.start(config);
+                Wire client = ScriptedClient.connect(port)) {
+            client.send("GET");
+            running.server().command("expert-mode on; debug dev write 1");
 
-awaitShown(running, "show info", "(?s)Tasks: [1-9].*DebugCommandsIssued: 1\n");
-}}
+            awaitShown(running, "show info", "(?s)Tasks: [1-9].*DebugCommandsIssued: 1\n");
+        }
+    }
 
-@Test
-void tableEntries_atLevelUser_areNotShown() throws Exception {
-String config = "listen f\n bind 127.0.0.1:%d\n stick-table type string size 9 store gpc0\n".formatted(port);
-try (ServerUnderTest running = ServerUnderTest.start(config)) {
-running.server().command("set table f key secret data.gpc0 1");
+    @Test
+    void tableEntries_atLevelUser_areNotShown() throws Exception {
+        String config =
+                "listen f\n bind 127.0.0.1:%d\n stick-table type string size 9 store gpc0\n"
+                        .formatted(port);
+        try (ServerUnderTest running = ServerUnderTest.start(config)) {
+            running.server().command("set table f key secret data.gpc0 1");
 
-assertThat(running.server().command("operator; show table f")).contains("secret");
-assertThat(running.server().command("user; show table f; show table f key secret"))
-.contains("used:1", "insufficient privileges", "Permission denied").doesNotContain("secret");
-}}
+            assertThat(running.server().command("operator; show table f")).contains("secret");
+            assertThat(running.server().command("user; show table f; show table f key secret"))
+                    .contains("used:1", "insufficient privileges", "Permission denied")
+                    .doesNotContain("secret");
+        }
+    }
 }

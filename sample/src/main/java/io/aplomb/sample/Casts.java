@@ -104,9 +104,11 @@ final class Casts {
     /** As in HAProxy, what follows an IPv4 address is passed over, and IPv6 has no brackets. */
     private static @Nullable IpAddress address(String text) {
         int end = 0;
-while (end < text.length() && "0123456789.".indexOf(text.charAt(end)) >= 0) { end++; }
-IpAddress v4 = IpAddress.parse(text.substring(0, end));
-return v4 != null || text.startsWith("[") ? v4 : IpAddress.parse(text);
+        while (end < text.length() && "0123456789.".indexOf(text.charAt(end)) >= 0) {
+            end++;
+        }
+        IpAddress v4 = IpAddress.parse(text.substring(0, end));
+        return v4 != null || text.startsWith("[") ? v4 : IpAddress.parse(text);
     }
 
     private static @Nullable Value toV4(Value value) {

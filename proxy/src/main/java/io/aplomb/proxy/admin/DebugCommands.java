@@ -1,8 +1,7 @@
 package io.aplomb.proxy.admin;
 
-import io.aplomb.proxy.net.Loop;
 import io.aplomb.model.proxy.RefusedChangeException;
-import io.netty.util.concurrent.SingleThreadEventExecutor;
+import io.aplomb.proxy.net.Loop;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -21,10 +20,7 @@ record DebugCommands(Diagnosis diagnosis) {
      * one shows.
      */
     String tasks() {
-        List<Integer> waiting =
-                diagnosis.loops().get().stream()
-                        .map(Loop::readyTasks)
-                        .toList();
+        List<Integer> waiting = diagnosis.loops().get().stream().map(Loop::readyTasks).toList();
         int total = waiting.stream().mapToInt(Integer::intValue).sum();
         StringBuilder out =
                 new StringBuilder(

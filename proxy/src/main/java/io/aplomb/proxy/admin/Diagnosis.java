@@ -1,9 +1,9 @@
 package io.aplomb.proxy.admin;
 
-import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.trace.Traces;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,4 +13,5 @@ import java.util.function.Supplier;
  * @param log takes a line to the targets of the global section
  * @param debugCommands counts the {@code debug dev} commands that were run
  */
-public record Diagnosis(Traces traces, Consumer<String> log, Supplier<List<Loop>> loops, LongAdder debugCommands) {}
+public record Diagnosis(
+        Traces traces, Consumer<String> log, Supplier<List<Loop>> loops, LongAdder debugCommands) {}

@@ -305,17 +305,25 @@ public final class RuntimeCommands {
         };
     }
 
-    /** Keys are addresses, cookies or tokens: the level {@code user} learns only how many there are. */
-private String showTable(List<String> rest, CommandSession session) {
-if (rest.isEmpty() || session.isAtLeast(Level.OPERATOR)) { return tables().show(rest); }
-return rest.size() > 1 && rest.get(1).equals("key") ? DENIED : tables().showHeader(rest.getFirst());
-}
+    /**
+     * Keys are addresses, cookies or tokens: the level {@code user} learns only how many there are.
+     */
+    private String showTable(List<String> rest, CommandSession session) {
+        if (rest.isEmpty() || session.isAtLeast(Level.OPERATOR)) {
+            return tables().show(rest);
+        }
+        return rest.size() > 1 && rest.get(1).equals("key")
+                ? DENIED
+                : tables().showHeader(rest.getFirst());
+    }
 
-private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
+    private String ofDiagnosis(Command command, List<String> rest, @Nullable String payload)
             throws RefusedChangeException {
         TraceCommands traces = new TraceCommands(around.diagnosis().traces(), around.rings());
         DebugCommands debug = new DebugCommands(around.diagnosis());
-if (command.words().getFirst().equals("debug")) { around.diagnosis().debugCommands().increment(); }
+        if (command.words().getFirst().equals("debug")) {
+            around.diagnosis().debugCommands().increment();
+        }
         return switch (command) {
             case TRACE -> traces.trace(rest);
             case SHOW_TRACE -> traces.show(rest);

@@ -1,6 +1,5 @@
 package io.aplomb.proxy.net;
 
-import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -9,6 +8,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -165,9 +165,13 @@ public final class Loop {
         }
     }
 
-/** How many tasks it was handed and has not got to. Any thread. */
-public int readyTasks() { return ((SingleThreadEventExecutor) executor).pendingTasks(); }
+    /** How many tasks it was handed and has not got to. Any thread. */
+    public int readyTasks() {
+        return ((SingleThreadEventExecutor) executor).pendingTasks();
+    }
 
-/** The ready tasks and the timers that are set. Any thread, which may see an older count. */
-public int tasks() { return readyTasks() + timers.size(); }
+    /** The ready tasks and the timers that are set. Any thread, which may see an older count. */
+    public int tasks() {
+        return readyTasks() + timers.size();
+    }
 }

@@ -30,7 +30,7 @@ public final class TimerWheel {
     /** The last tick whose slot was worked off. */
     private long tick;
 
-private int size;
+    private int size;
 
     /**
      * @param nowMs where time starts
@@ -99,9 +99,11 @@ private int size;
     }
 
     /** How many deadlines are in the wheel, disarmed ones included. */
-int size() { return size; }
+    int size() {
+        return size;
+    }
 
-private void expireSlot(int slot, long nowMs) {
+    private void expireSlot(int slot, long nowMs) {
         Deadline head = slots[slot];
         slots[slot] = null;
         occupied[slot / WORD_BITS] &= ~(1L << (slot % WORD_BITS));
@@ -117,7 +119,8 @@ private void expireSlot(int slot, long nowMs) {
                 detached.previous = null;
             }
             current.next = null;
-            current.slot = -1; size--;
+            current.slot = -1;
+            size--;
             revisit(current, nowMs);
         }
     }
@@ -141,7 +144,8 @@ private void expireSlot(int slot, long nowMs) {
         long placedTick = Math.min(dueTick, tick + SLOTS - 1);
         int slot = (int) (placedTick & (SLOTS - 1));
         deadline.placedMs = placedTick * TICK_MS;
-        deadline.slot = slot; size++;
+        deadline.slot = slot;
+        size++;
         deadline.previous = null;
         Deadline head = slots[slot];
         deadline.next = head;
@@ -168,7 +172,8 @@ private void expireSlot(int slot, long nowMs) {
                 occupied[deadline.slot / WORD_BITS] &= ~(1L << (deadline.slot % WORD_BITS));
             }
         }
-        deadline.slot = -1; size--;
+        deadline.slot = -1;
+        size--;
         deadline.previous = null;
         deadline.next = null;
     }

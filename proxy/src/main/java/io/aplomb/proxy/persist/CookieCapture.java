@@ -45,7 +45,8 @@ public final class CookieCapture {
 
     private static @Nullable String find(
             HttpHead head, IntUnaryOperator nextField, Captures.Cookie wanted) {
-        Cookies cookies = new Cookies(); cookies.removeBlanks(head);
+        Cookies cookies = new Cookies();
+        cookies.removeBlanks(head);
         String prefix = wanted.prefix() ? wanted.name() : wanted.name() + "=";
         for (int i = nextField.applyAsInt(0); i >= 0; i = nextField.applyAsInt(i + 1)) {
             String pair = cookies.pairStartingWith(head, i, prefix);

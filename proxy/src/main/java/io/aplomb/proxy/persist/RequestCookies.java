@@ -28,7 +28,8 @@ public final class RequestCookies {
         if (config == null) {
             return;
         }
-        Cookies cookies = new Cookies(); cookies.removeBlanks(request);
+        Cookies cookies = new Cookies();
+        cookies.removeBlanks(request);
         byte[] name = Cookies.name(config.name());
         boolean found = cookies.findInRequest(request, name);
         while (found) {

@@ -24,9 +24,15 @@ public final class ResponseCookies {
     /** Deals with the cookies the server set; false when the head has no room for the change. */
     public static boolean manage(HttpHead response, BackendRuntime backend, Stream stream) {
         CookiePersistence config = backend.part().cookie();
-        if (config == null) { return true; }
-Cookies cookies = new Cookies(); cookies.removeBlanks(response);
-if (stream.persistence().isIgnored() || (config.mode() == Mode.PASSIVE && !config.indirect())) { return true; }
+        if (config == null) {
+            return true;
+        }
+        Cookies cookies = new Cookies();
+        cookies.removeBlanks(response);
+        if (stream.persistence().isIgnored()
+                || (config.mode() == Mode.PASSIVE && !config.indirect())) {
+            return true;
+        }
         byte[] name = Cookies.name(config.name());
         // Counted from the end, which the removal of a field does not move.
         int left = response.fieldCount();

@@ -246,9 +246,9 @@ public final class RequestPhases {
             StatsPage stats, HttpHead request, Proxy proxy, Stream stream) {
         stream.figures().statistics();
         Verdict access = HttpRules.runRequest(stats.access(), proxy, stream);
-if (access instanceof Verdict.Authenticate(var named, var _) && named == null) {
-return new Verdict.Authenticate(DEFAULT_REALM, proxy);
-}
+        if (access instanceof Verdict.Authenticate(var named, var _) && named == null) {
+            return new Verdict.Authenticate(DEFAULT_REALM, proxy);
+        }
         if (!access.goesOn()) {
             return access;
         }

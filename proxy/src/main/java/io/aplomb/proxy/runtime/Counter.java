@@ -79,10 +79,10 @@ public enum Counter {
     TLS_SESSIONS,
     /** {@code ssl_reused_sess}. */
     TLS_RESUMPTIONS,
-/** {@code SslCacheLookups}. */
-TLS_CACHE_LOOKUPS,
-/** {@code SslCacheMisses}. */
-TLS_CACHE_MISSES,
+    /** {@code SslCacheLookups}. */
+    TLS_CACHE_LOOKUPS,
+    /** {@code SslCacheMisses}. */
+    TLS_CACHE_MISSES,
     /** {@code ssl_failed_handshake}. */
     TLS_FAILURES,
     /** {@code h1_bytes_in}: octets as they were on the wire, without TLS. */

@@ -84,8 +84,12 @@ public final class Arrival {
         if (tls != null) {
             stream.client().tls(tls);
             stream.countFrontend(Counter.ofHandshake(tls));
-if (tls.askedCache()) { stream.countFrontend(Counter.TLS_CACHE_LOOKUPS);
-if (!tls.resumed()) { stream.countFrontend(Counter.TLS_CACHE_MISSES); } }
+            if (tls.askedCache()) {
+                stream.countFrontend(Counter.TLS_CACHE_LOOKUPS);
+                if (!tls.resumed()) {
+                    stream.countFrontend(Counter.TLS_CACHE_MISSES);
+                }
+            }
             stream.timers().handshakeDone(stream.monotonicNs());
         }
         return switch (TcpRules.session(stream)) {

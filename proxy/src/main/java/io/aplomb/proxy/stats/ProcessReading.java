@@ -143,9 +143,17 @@ public final class ProcessReading implements ProcessFigures {
                 InfoField.CUM_CONNS,
                 frontends,
                 each -> each.counters().total(Counter.CONNECTIONS));
-        sum(info, InfoField.SSL_CACHE_LOOKUPS, frontends, each -> each.counters().total(Counter.TLS_CACHE_LOOKUPS));
-sum(info, InfoField.SSL_CACHE_MISSES, frontends, each -> each.counters().total(Counter.TLS_CACHE_MISSES));
-sum(info, InfoField.CUM_REQ, frontends, each -> each.counters().total(Counter.REQUESTS));
+        sum(
+                info,
+                InfoField.SSL_CACHE_LOOKUPS,
+                frontends,
+                each -> each.counters().total(Counter.TLS_CACHE_LOOKUPS));
+        sum(
+                info,
+                InfoField.SSL_CACHE_MISSES,
+                frontends,
+                each -> each.counters().total(Counter.TLS_CACHE_MISSES));
+        sum(info, InfoField.CUM_REQ, frontends, each -> each.counters().total(Counter.REQUESTS));
         sum(info, InfoField.CONN_RATE, frontends, each -> each.connectionRates().perSecond(nowMs));
         sum(info, InfoField.SESS_RATE, frontends, each -> each.sessionRates().perSecond(nowMs));
         sum(info, InfoField.MAX_CONN_RATE, frontends, each -> each.connectionRates().maximum());

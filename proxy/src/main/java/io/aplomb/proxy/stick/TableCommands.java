@@ -53,12 +53,14 @@ public final class TableCommands {
     }
 
     /** {@code show table <name>} for a caller who may not see its entries. */
-public String showHeader(String name) {
-StickTable table = table(name);
-return table == null ? NO_TABLE : table.header() + "# contents not dumped due to insufficient privileges\n";
-}
+    public String showHeader(String name) {
+        StickTable table = table(name);
+        return table == null
+                ? NO_TABLE
+                : table.header() + "# contents not dumped due to insufficient privileges\n";
+    }
 
-private static String showKey(StickTable table, List<String> words) {
+    private static String showKey(StickTable table, List<String> words) {
         if (words.size() < 3) {
             return NO_KEY;
         }

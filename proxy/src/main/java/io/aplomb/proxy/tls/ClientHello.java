@@ -21,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param serverName as it was sent (RFC 6066 section 3), null for none
  * @param protocols of ALPN (RFC 7301)
- * @param namesSession it brings a session id, and no ticket that would count instead (RFC 5077 section 3.4)
+ * @param namesSession it brings a session id, and no ticket that would count instead (RFC 5077
+ *     section 3.4)
  */
-record ClientHello(@Nullable String serverName, List<String> protocols, boolean namesSession, ClientOffer offer) {
+record ClientHello(
+        @Nullable String serverName,
+        List<String> protocols,
+        boolean namesSession,
+        ClientOffer offer) {
 
     private static final int RANDOM_BYTES = 32;
     private static final int SERVER_NAME = 0;
@@ -32,7 +37,7 @@ record ClientHello(@Nullable String serverName, List<String> protocols, boolean 
     private static final int SIGNATURES = 13;
     private static final int ALPN = 16;
     private static final int TICKET = 35;
-private static final int VERSIONS = 43;
+    private static final int VERSIONS = 43;
     private static final int TLS_1_0 = 0x0301;
 
     /** The low byte of the signature schemes of ECDSA. */
@@ -61,7 +66,8 @@ private static final int VERSIONS = 43;
         }
     }
 
-    private static ClientHello of(int version, boolean hasId, ByteBuf ciphers, Map<Integer, ByteBuf> extensions) {
+    private static ClientHello of(
+            int version, boolean hasId, ByteBuf ciphers, Map<Integer, ByteBuf> extensions) {
         ByteBuf names = vector16(extensions.get(SERVER_NAME));
         String name = names.isReadable() && names.readByte() == 0 ? text(vector16(names)) : null;
         List<String> protocols = new ArrayList<>();
@@ -73,7 +79,9 @@ private static final int VERSIONS = 43;
         extensions.keySet().forEach(type -> types.putShort(type.shortValue()));
         return new ClientHello(
                 name,
-                protocols, hasId && !extensions.getOrDefault(TICKET, Unpooled.EMPTY_BUFFER).isReadable(), new ClientOffer(
+                protocols,
+                hasId && !extensions.getOrDefault(TICKET, Unpooled.EMPTY_BUFFER).isReadable(),
+                new ClientOffer(
                         version,
                         XxHash.hash64(ByteBufUtil.getBytes(ciphers), 0),
                         copy(ciphers),

@@ -34,7 +34,8 @@ public final class TlsSessionFacts implements TlsFacts {
     private @Nullable SSLSocket socket;
     private @Nullable Site site;
     private @Nullable String serverName;
-    private @Nullable ClientOffer offer; private boolean askedCache;
+    private @Nullable ClientOffer offer;
+    private boolean askedCache;
     private String attemptedVersion = TlsParameters.VERSIONS.getLast();
     private @Nullable Map<String, String> secrets;
     private @Nullable Throwable refusal;
@@ -80,8 +81,8 @@ public final class TlsSessionFacts implements TlsFacts {
         site = asked;
         serverName = hello.serverName();
         attemptedVersion = hello.version(asked.versions());
-// In TLS 1.3 the id is there for middleboxes alone (RFC 8446 appendix D.4).
-askedCache = hello.namesSession() && !attemptedVersion.equals("TLSv1.3");
+        // In TLS 1.3 the id is there for middleboxes alone (RFC 8446 appendix D.4).
+        askedCache = hello.namesSession() && !attemptedVersion.equals("TLSv1.3");
         offer = asked.captureBytes() == 0 ? null : hello.offer().within(asked.captureBytes());
         follow(chosen);
     }
@@ -177,9 +178,11 @@ askedCache = hello.namesSession() && !attemptedVersion.equals("TLSv1.3");
     }
 
     /** Whether the client asked for a session of the cache. */
-public boolean askedCache() { return askedCache; }
+    public boolean askedCache() {
+        return askedCache;
+    }
 
-@Override
+    @Override
     public boolean resumed() {
         return resumed;
     }

@@ -2,7 +2,6 @@ package io.aplomb.proxy.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.LongAdder;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.LoopTuning;
 import io.aplomb.model.proxy.StatsSocket.Level;
@@ -21,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

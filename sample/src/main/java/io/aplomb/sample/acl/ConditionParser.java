@@ -75,7 +75,8 @@ public final class ConditionParser {
             }
             boolean good = true;
             // As in HAProxy, an empty word ends the condition.
-while (at < words.size() && !words.get(at).is("")) { good &= word(words.get(at++));
+            while (at < words.size() && !words.get(at).is("")) {
+                good &= word(words.get(at++));
             }
             if (negated) {
                 Word last = words.getLast();

@@ -1,6 +1,5 @@
 package io.aplomb.sample.acl;
 
-import java.util.regex.Pattern;
 import io.aplomb.base.net.IpAddress;
 import io.aplomb.base.net.IpNetwork;
 import io.aplomb.sample.Value;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NetworkIndex<T> implements PatternIndex<T> {
 
-private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
+    private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}(?![^./])");
 
     private final Map<Integer, Map<IpAddress, T>> v4ByLength =
             new ConcurrentSkipListMap<>(Comparator.reverseOrder());
@@ -102,8 +102,11 @@ private static final Pattern OCTAL_OCTET = Pattern.compile("(?<![^.])0[0-7]{2,3}
         return null;
     }
 
-/** In a pattern HAProxy reads an octet with a leading zero as inet_aton(3) does: 010 is 8. */
-private static @Nullable IpNetwork network(String pattern) {
-return IpNetwork.parse(OCTAL_OCTET.matcher(pattern).replaceAll(octet -> Integer.toString(Integer.parseInt(octet.group(), 8))));
-}
+    /** In a pattern HAProxy reads an octet with a leading zero as inet_aton(3) does: 010 is 8. */
+    private static @Nullable IpNetwork network(String pattern) {
+        return IpNetwork.parse(
+                OCTAL_OCTET
+                        .matcher(pattern)
+                        .replaceAll(octet -> Integer.toString(Integer.parseInt(octet.group(), 8))));
+    }
 }

@@ -55,9 +55,9 @@ enum Direction {
         return payload == null ? head(context) == null : !payload.complete();
     }
 
-/** Whether a rule that waits would see more of the body of an HTTP message. */
-boolean awaitsBody(SampleContext context) {
-Payload body = context.inputIsFinal() ? null : body(context);
-return body != null && !body.complete();
-}
+    /** Whether a rule that waits would see more of the body of an HTTP message. */
+    boolean awaitsBody(SampleContext context) {
+        Payload body = context.inputIsFinal() ? null : body(context);
+        return body != null && !body.complete();
+    }
 }

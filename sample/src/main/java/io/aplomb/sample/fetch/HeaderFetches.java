@@ -274,9 +274,12 @@ final class HeaderFetches {
 
     /** An address; a port after one of IPv4 is dropped, and anything else there spoils it. */
     private static @Nullable Value address(String text) {
-int colon = text.indexOf(':');
-boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
-IpAddress address = text.startsWith("[") ? null : IpAddress.parse(port ? text.substring(0, colon) : text);
-return address == null ? null : Value.of(address);
-}
+        int colon = text.indexOf(':');
+        boolean port = colon > 0 && text.substring(colon + 1).matches("\\d{1,5}");
+        IpAddress address =
+                text.startsWith("[")
+                        ? null
+                        : IpAddress.parse(port ? text.substring(0, colon) : text);
+        return address == null ? null : Value.of(address);
+    }
 }

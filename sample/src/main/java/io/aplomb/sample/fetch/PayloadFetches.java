@@ -57,7 +57,12 @@ final class PayloadFetches {
         table.fetch(name, aliases)
                 .gives(SINT)
                 .reads(direction.payload)
-                .as(new Moving(context -> buffered(direction, context), context -> direction.mayGrow(context) || direction.awaitsBody(context)));
+                .as(
+                        new Moving(
+                                context -> buffered(direction, context),
+                                context ->
+                                        direction.mayGrow(context)
+                                                || direction.awaitsBody(context)));
     }
 
     /** In HTTP mode it is the message that waits. */

@@ -283,7 +283,8 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         if (connection != null) {
             return connection.destination();
         }
-        ServerFacts server = dialledServer(); return server == null ? null : server.address();
+        ServerFacts server = dialledServer();
+        return server == null ? null : server.address();
     }
 
     private int serverPort() {
@@ -291,12 +292,15 @@ record LogVariableWriter(SampleContext context, LogFlags flags, StringBuilder ou
         if (connection != null) {
             return connection.destinationPort();
         }
-        ServerFacts server = dialledServer(); return server == null ? 0 : server.port();
+        ServerFacts server = dialledServer();
+        return server == null ? 0 : server.port();
     }
 
-/** The chosen server, unless the stream stayed in its queue or was answered locally. */
-private @Nullable ServerFacts dialledServer() {
-LogFacts log = context.logFacts();
-return log != null && (log.queueMs() < 0 || log.terminationState().startsWith("L")) ? null : context.server();
-}
+    /** The chosen server, unless the stream stayed in its queue or was answered locally. */
+    private @Nullable ServerFacts dialledServer() {
+        LogFacts log = context.logFacts();
+        return log != null && (log.queueMs() < 0 || log.terminationState().startsWith("L"))
+                ? null
+                : context.server();
+    }
 }

@@ -1,6 +1,5 @@
 package io.aplomb.formats.haproxy.compile;
 
-import io.aplomb.model.proxy.StatsPage;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.BackendPart;
@@ -21,6 +20,7 @@ import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.model.proxy.RuleSets;
 import io.aplomb.model.proxy.RuntimeParser;
 import io.aplomb.model.proxy.Server;
+import io.aplomb.model.proxy.StatsPage;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.model.proxy.StickRule;
 import io.aplomb.model.proxy.StickTableSpec;
@@ -138,8 +138,8 @@ final class Assembler {
 
     Proxy proxy(ProxyDraft draft) {
         if (draft.disabled) {
-            // They get neither requests nor checks.
-            draft.backend.servers.forEach(server -> server.disabled = true);
+            draft.backend.disable();
+            draft.flags.remove(Flag.PERSIST);
         }
         return new Proxy(
                 draft.id,
@@ -162,10 +162,10 @@ final class Assembler {
     }
 
     private RuleSets rules(ProxyDraft draft) {
-if (draft.disabled) {
-// A frontend can still choose it, and must get 503, not what a rule would answer.
-return new RulesDraft().build();
-}
+        if (draft.disabled) {
+            // A frontend can still choose it, and must get 503, not what a rule would answer.
+            return new RulesDraft().build();
+        }
         if (load.global().rejectsPrivilegedPorts && draft.hasFrontend()) {
             draft.rules.tcpRequestConnection.addFirst(load.expressions().ofPrivilegedPorts(draft));
         }

@@ -115,4 +115,14 @@ final class BackendDraft {
         copy.defaultServer = defaultServer.copy();
         return copy;
     }
+
+    /** Its servers get no checks, and no way to a server is left: no rule would guard it. */
+    void disable() {
+        servers.forEach(server -> server.disabled = true);
+        persistRules.clear();
+        dispatch = null;
+        transparent = false;
+        serversFile = null;
+        serverStateOrigin = "none";
+    }
 }

@@ -86,8 +86,18 @@ final class BindParameters {
 
     private void unixSocket() {
         registry.on("mode", (line, bind) -> bind.unixMode = line.octal("a mode such as 660"));
-        registry.on("uid", (line, bind) -> { bind.unixUid = number(line); bind.unixUser = null; });
-        registry.on("gid", (line, bind) -> { bind.unixGid = number(line); bind.unixGroup = null; });
+        registry.on(
+                "uid",
+                (line, bind) -> {
+                    bind.unixUid = number(line);
+                    bind.unixUser = null;
+                });
+        registry.on(
+                "gid",
+                (line, bind) -> {
+                    bind.unixGid = number(line);
+                    bind.unixGroup = null;
+                });
         registry.on("user", (line, bind) -> bind.unixUser = line.text("a user name"));
         registry.on("group", (line, bind) -> bind.unixGroup = line.text("a group name"));
         registry.on(

@@ -53,10 +53,10 @@ final class CookieDirective {
                         proxy.backend.dynamicCookie = false;
                     } else {
                         CookieDirective read = new CookieDirective();
-if (proxy.backend.cookie != null) {
-// All else starts anew, but in HAProxy the attributes add up.
-read.attributes.addAll(proxy.backend.cookie.attributes());
-}
+                        if (proxy.backend.cookie != null) {
+                            // All else starts anew, but in HAProxy the attributes add up.
+                            read.attributes.addAll(proxy.backend.cookie.attributes());
+                        }
                         proxy.backend.cookie = read.read(line);
                         proxy.backend.dynamicCookie = read.dynamic;
                     }

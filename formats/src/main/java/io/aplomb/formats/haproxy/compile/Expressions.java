@@ -120,8 +120,8 @@ final class Expressions {
             throw new Refusal(); // said already, with all other placeholders
         }
         // As in HAProxy, an empty word is the end: an unset variable must not become a pattern.
-List<Word> words = line.rest().stream().takeWhile(word -> !word.text().isEmpty()).toList();
-Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
+        List<Word> words = line.rest().stream().takeWhile(word -> !word.text().isEmpty()).toList();
+        Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
         if (criterion == null) {
             table.declareBroken(name.text());
             throw new Refusal();
@@ -257,10 +257,13 @@ Criterion criterion = acls.parse(plain(words), name.position(), diagnostics);
         expression.references().forEach(reference -> uses.add(new Use(reference, at)));
         Requirement missing = expression.missingAt(point);
         if (missing == Requirement.REQUEST_HEAD && point == UsePoint.RESPONSE) {
-diagnostics.warning(at.position(), at.width(),
-"'%s' reads the request in a rule for responses: it works here, but never matches in HAProxy".formatted(expression.source()),
-"keep the value with: http-request set-var(txn.NAME)");
-} else if (missing != null) {
+            diagnostics.warning(
+                    at.position(),
+                    at.width(),
+                    "'%s' reads the request in a rule for responses: it works here, but never matches in HAProxy"
+                            .formatted(expression.source()),
+                    "keep the value with: http-request set-var(txn.NAME)");
+        } else if (missing != null) {
             diagnostics.warning(
                     at.position(),
                     at.width(),
@@ -270,7 +273,8 @@ diagnostics.warning(at.position(), at.width(),
     }
 
     private static List<io.aplomb.sample.Word> plain(List<Word> words) {
-        return words.stream().map(word -> new io.aplomb.sample.Word(word.text(), word.position()))
+        return words.stream()
+                .map(word -> new io.aplomb.sample.Word(word.text(), word.position()))
                 .toList();
     }
 }

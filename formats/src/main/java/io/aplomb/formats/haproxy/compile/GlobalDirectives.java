@@ -204,10 +204,16 @@ final class GlobalDirectives {
             switch (word.text()) {
                 case "prefix" -> global.unixBindPrefix = line.text("a path prefix");
                 case "mode" -> global.unixBindMode = line.octal("a mode such as 660");
-                case "uid" -> { global.unixBindUid = number(line, "a user number"); global.unixBindUser = null; }
+                case "uid" -> {
+                    global.unixBindUid = number(line, "a user number");
+                    global.unixBindUser = null;
+                }
                 case "user" -> global.unixBindUser = line.text("a user name");
                 case "group" -> global.unixBindGroup = line.text("a group name");
-                case "gid" -> { global.unixBindGid = number(line, "a group number"); global.unixBindGroup = null; }
+                case "gid" -> {
+                    global.unixBindGid = number(line, "a group number");
+                    global.unixBindGroup = null;
+                }
                 default ->
                         throw line.unknown(
                                 word,

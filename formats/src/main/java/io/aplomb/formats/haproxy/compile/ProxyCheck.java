@@ -191,13 +191,15 @@ final class ProxyCheck {
         if (proxy.stats.enabledAt == null) {
             return;
         }
-        
+
         boolean open = proxy.stats.isOpen();
-if (open && proxy.stats.replacesProtected) {
-findings.advice(proxy.stats.enabledAt,
-"this line drops all inherited 'stats' lines, access control included: the page of '%s' is open".formatted(proxy.section.label()),
-"repeat the 'stats auth' or 'stats http-request' lines of the defaults here");
-}
+        if (open && proxy.stats.replacesProtected) {
+            findings.advice(
+                    proxy.stats.enabledAt,
+                    "this line drops all inherited 'stats' lines, access control included: the page of '%s' is open"
+                            .formatted(proxy.section.label()),
+                    "repeat the 'stats auth' or 'stats http-request' lines of the defaults here");
+        }
         if (admin != null && open) {
             findings.warning(
                     admin,

@@ -82,8 +82,8 @@ final class ProxyDraft {
         if (statsInherited) {
             statsInherited = false;
             stats = stats.replacement();
-}
-return stats;
+        }
+        return stats;
     }
 
     String name() {

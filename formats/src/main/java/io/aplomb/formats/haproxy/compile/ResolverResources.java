@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** Pattern files and maps, from where all files of a configuration come. */
 record ResolverResources(FileResolver files) implements SampleResources {
 
-/** HAProxy reads a line up to its first CR or NUL. */
-private static final String IGNORED_REST = "[\\r\\x00][^\\n]*";
+    /** HAProxy reads a line up to its first CR or NUL. */
+    private static final String IGNORED_REST = "[\\r\\x00][^\\n]*";
 
     @Override
     public @Nullable List<String> lines(String path) {

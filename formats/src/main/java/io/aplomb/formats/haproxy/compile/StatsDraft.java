@@ -17,9 +17,8 @@ final class StatsDraft {
     /** The last {@code stats admin} line. */
     @Nullable Word adminAt;
 
-/** Defaults that these lines replace, directly or not, had accounts or access rules. */
-boolean replacesProtected;
-
+    /** Defaults that these lines replace, directly or not, had accounts or access rules. */
+    boolean replacesProtected;
 
     String uri = StatsPage.NONE.uri();
     @Nullable String realm;
@@ -42,16 +41,18 @@ boolean replacesProtected;
     }
 
     /** Whether it has neither accounts nor access rules. */
-boolean isOpen() { return users.isEmpty() && access.isEmpty(); }
+    boolean isOpen() {
+        return users.isEmpty() && access.isEmpty();
+    }
 
-/** An empty draft to take the place of this inherited one. */
-StatsDraft replacement() {
-StatsDraft empty = new StatsDraft();
-empty.replacesProtected = replacesProtected || !isOpen();
-return empty;
-}
+    /** An empty draft to take the place of this inherited one. */
+    StatsDraft replacement() {
+        StatsDraft empty = new StatsDraft();
+        empty.replacesProtected = replacesProtected || !isOpen();
+        return empty;
+    }
 
-StatsPage build() {
+    StatsPage build() {
         if (enabledAt == null) {
             return StatsPage.NONE;
         }

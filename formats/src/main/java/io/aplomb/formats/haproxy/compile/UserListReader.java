@@ -5,7 +5,6 @@ import io.aplomb.formats.haproxy.syntax.Statement;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.proxy.UserList;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,9 +115,9 @@ final class UserListReader {
         private final String name;
         private String password = "";
         private boolean clear;
-        
-/** The last {@code groups} of the line, if any. */
-private List<Word> groups = List.of();
+
+        /** The last {@code groups} of the line, if any. */
+        private List<Word> groups = List.of();
 
         DraftUser(String name) {
             this.name = name;

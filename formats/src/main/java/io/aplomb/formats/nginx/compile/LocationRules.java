@@ -60,8 +60,8 @@ final class LocationRules {
         for (Directive line : lines) {
             Word address = line.at(0);
             boolean all = address.is("all");
-// Leading zeros mean nothing to nginx, and octal to an ACL.
-String network = address.text().replaceAll("(?<![^.])0+(?=[0-9])", "");
+            // Leading zeros mean nothing to nginx, and octal to an ACL.
+            String network = address.text().replaceAll("(?<![^.])0+(?=[0-9])", "");
             if (line.is("deny")) {
                 answers.page(all ? open : open.and("src", network), address, 403);
             } else if (all) {

@@ -15,40 +15,56 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a later or more special setting leaves of an earlier one, where access depends on it. */
 class OverridingTest {
 
-/** Semicolons end the lines. */
-private static LoadResult load(String lines) {
-return HaproxyConfig.load(List.of(new ConfigSource("a.cfg", lines.replace(';', '\n') + "\n")), Map.of(), new MemoryFiles(Map.of()), LoadOptions.forHost("lb1"));
-}
+    /** Semicolons end the lines. */
+    private static LoadResult load(String lines) {
+        return HaproxyConfig.load(
+                List.of(new ConfigSource("a.cfg", lines.replace(';', '\n') + "\n")),
+                Map.of(),
+                new MemoryFiles(Map.of()),
+                LoadOptions.forHost("lb1"));
+    }
 
-@ParameterizedTest
-@CsvSource({
-"backend b;stats uri /s, 5",
-"frontend f;bind :1;stats enable;stats uri /s, 6",
-"defaults e from d;stats uri /s;backend b, 5",
-"defaults e from d;stats uri /s;backend b;stats enable, 7",
-"backend b,",
-"backend b;stats uri /s;stats auth other:secret,",
-"backend b;stats http-request deny,",
-"defaults e;mode http;stats enable;backend b;stats uri /s,"})
-void statsLine_thatOpensAProtectedPage_getsAdvice(String sections, Integer line) {
-List<Diagnostic> advice = load("defaults d;mode http;stats auth admin:secret;" + sections).diagnostics().stream().filter(each -> each.message().contains("drops all inherited")).toList();
+    @ParameterizedTest
+    @CsvSource({
+        "backend b;stats uri /s, 5",
+        "frontend f;bind :1;stats enable;stats uri /s, 6",
+        "defaults e from d;stats uri /s;backend b, 5",
+        "defaults e from d;stats uri /s;backend b;stats enable, 7",
+        "backend b,",
+        "backend b;stats uri /s;stats auth other:secret,",
+        "backend b;stats http-request deny,",
+        "defaults e;mode http;stats enable;backend b;stats uri /s,"
+    })
+    void statsLine_thatOpensAProtectedPage_getsAdvice(String sections, Integer line) {
+        List<Diagnostic> advice =
+                load("defaults d;mode http;stats auth admin:secret;" + sections)
+                        .diagnostics()
+                        .stream()
+                        .filter(each -> each.message().contains("drops all inherited"))
+                        .toList();
 
-assertThat(advice).extracting(each -> each.position().line()).isEqualTo(line == null ? List.of() : List.of(line));
-assertThat(advice).allSatisfy(each -> assertThat(each.suggestion()).contains("stats auth"));
-}
+        assertThat(advice)
+                .extracting(each -> each.position().line())
+                .isEqualTo(line == null ? List.of() : List.of(line));
+        assertThat(advice).allSatisfy(each -> assertThat(each.suggestion()).contains("stats auth"));
+    }
 
-@ParameterizedTest
-@CsvSource({"unix-bind user www group www;stats socket /s uid 0 gid 1", "unix-bind user www group www;unix-bind uid 0 gid 1;stats socket /s"})
-void socketOwner_byNumber_replacesAnEarlierName(String lines) {
-var config = Objects.requireNonNull(load("global;" + lines + ";listen l;bind :1").config());
+    @ParameterizedTest
+    @CsvSource({
+        "unix-bind user www group www;stats socket /s uid 0 gid 1",
+        "unix-bind user www group www;unix-bind uid 0 gid 1;stats socket /s"
+    })
+    void socketOwner_byNumber_replacesAnEarlierName(String lines) {
+        var config = Objects.requireNonNull(load("global;" + lines + ";listen l;bind :1").config());
 
-assertThat(config.global().statsSockets().getFirst().bind().access()).isEqualTo(new SocketAccess(-1, 0, 1, null, null));
-}
+        assertThat(config.global().statsSockets().getFirst().bind().access())
+                .isEqualTo(new SocketAccess(-1, 0, 1, null, null));
+    }
 
-@Test
-void patternFile_withCrOrNulInALine_losesTheRestOfThatLine() {
-var files = new ResolverResources(new MemoryFiles(Map.of("f", "a\r\n#b\rc\nd\0e\n")));
+    @Test
+    void patternFile_withCrOrNulInALine_losesTheRestOfThatLine() {
+        var files = new ResolverResources(new MemoryFiles(Map.of("f", "a\r\n#b\rc\nd\0e\n")));
 
-assertThat(files.lines("f")).containsExactly("a", "#b", "d");
-}
+        assertThat(files.lines("f")).containsExactly("a", "#b", "d");
+    }
 }
