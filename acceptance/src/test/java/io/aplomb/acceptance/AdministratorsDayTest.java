@@ -178,7 +178,8 @@ class AdministratorsDayTest {
         browser.pressIn(".desk nav ul", "alone");
         browser.until("its text", () -> draft().contains("default_backend shop"));
         String before = draft();
-        write(before.replace("mode http", "mode http\n    http-response set-header x-tried yes"));
+        String rule = "http-response set-header x-tried yes";
+        write(before.replace("balance roundrobin", "balance roundrobin\n    " + rule));
         browser.press("Apply");
         browser.fill("input[name=why]", "try it");
         browser.pressIn("dialog footer", "Apply");
