@@ -137,11 +137,17 @@ by_s_time() { # SECONDS PORT -new|-reuse
       awk '/^[r*]+$/ { print gsub(/r/, ""), length($0) }' &
   done | awk -v kind="$3" '{ resumed += $1; full += $2 } END { print resumed + full, kind == "-new" ? resumed : full, 0, 0, 0 }'
 }
+# Fifteen times as long as it is told: visits must have time to end, and the heap to fill.
+by_crowd() { # SECONDS PORT
+  [ -x "$out/crowd" ] || cc -O2 -o "$out/crowd" "$here/crowd.c"
+  taskset -c $load_core "$out/crowd" "$2" $((15 * $1))
+}
 load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in us (0 where the tool does not tell)
   local at=${port[$1]}
   case $2 in
     small | 10k | 1m) by_wrk "$3" "http://127.0.0.1:$at/$2" ;;
     close) by_wrk "$3" "http://127.0.0.1:$at/small" -H 'Connection: close' ;;
+    crowd) by_crowd "$3" "$at" ;;
     tcp) by_wrk "$3" "http://127.0.0.1:$((at + 10))/small" ;;
     tcp-1m) by_wrk "$3" "http://127.0.0.1:$((at + 10))/1m" ;;
     splice-1m) by_wrk "$3" "http://127.0.0.1:$((at + 40))/1m" ;;
