@@ -2,9 +2,9 @@ package io.aplomb.proxy.h1;
 
 import io.aplomb.base.Check;
 import io.aplomb.http.Compliance;
+import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
-import io.aplomb.http.Violation;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.Timeouts;
 import io.aplomb.proxy.h2.BadRequest;
@@ -25,11 +25,9 @@ import io.aplomb.proxy.session.Input;
 import io.aplomb.proxy.session.LiveSession;
 import io.aplomb.proxy.session.LiveSessions;
 import io.aplomb.proxy.session.ProxyHeader;
-import io.aplomb.proxy.session.SessionContext;
 import io.aplomb.proxy.session.SessionView;
+import io.aplomb.proxy.stream.ClientSession;
 import io.aplomb.proxy.stream.Stream;
-import io.aplomb.proxy.tls.HalfClose;
-import io.aplomb.sample.facts.TlsFacts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -37,7 +35,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.DuplexChannel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +55,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** How long a closing connection is read from, so that a reset does not destroy the answer. */
     private static final long LINGER_MS = 1_000;
 
-    /** The method of the preface. */
-    private static final int PRI = 'P' << 16 | 'R' << 8 | 'I';
-
     private enum Phase {
         /** Nothing of a request has come. */
         IDLE,
@@ -76,9 +71,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private final Loop loop;
     private Entrance entrance;
     private HeadParser parser;
-    private Exchange exchange;
-    private UnfinishedRequest unfinished;
-    private Stream stream;
+    private final ExchangeLoan loan;
     private final Deadline deadline =
             new Deadline() {
                 @Override
@@ -117,7 +110,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      * @param http2 gets the connection if the client speaks HTTP/2
      */
     public ClientConnection(Entrance entrance, Multiplexing http2) {
-        this(entrance, http2, null, entrance.newStream());
+        this(entrance, http2, null, new ClientSession(entrance.session().world()));
     }
 
     /**
@@ -126,18 +119,19 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      * @param carrier the connection's facts; it outlives the stream
      */
     public static ClientConnection ofStream(Entrance entrance, Stream carrier) {
-        return new ClientConnection(entrance, Multiplexing.NEVER, carrier, entrance.newStream());
+        ClientSession own = new ClientSession(entrance.session().world());
+        return new ClientConnection(entrance, Multiplexing.NEVER, carrier, own);
     }
 
     /** Takes a connection over from TCP mode. */
     public static void upgrade(HttpUpgrade from, Multiplexing http2) {
         ClientConnection connection =
-                new ClientConnection(from.entrance(), http2, null, from.stream());
+                new ClientConnection(from.entrance(), http2, null, from.stream().session());
+        connection.loan.goOn(from);
         connection.greeted = true;
         connection.input = from.read();
-        connection.exchange.rules().upgraded(from.backend());
         from.former().pipeline().replace(from.former().handler(), null, connection);
-        if (from.http2() || connection.speaksHttp2()) {
+        if (from.http2() || Http2Signs.isAgreed(from.entrance(), from.stream().client())) {
             connection.giveUpToHttp2();
             return;
         }
@@ -150,27 +144,40 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private ClientConnection(
-            Entrance entrance, Multiplexing http2, @Nullable Stream carrier, Stream stream) {
+            Entrance entrance,
+            Multiplexing http2,
+            @Nullable Stream carrier,
+            ClientSession session) {
         this.http2 = http2;
         this.carrier = carrier;
         this.ackDelayed = carrier == null && entrance.delaysFirstAck();
         this.loop = entrance.session().loop();
-        configure(entrance, stream);
+        this.loan = new ExchangeLoan(this, session);
+        configure(entrance);
     }
 
     /** Makes all that depends on the configuration. */
-    private void configure(Entrance entrance, Stream stream) {
-        SessionContext session = entrance.session();
+    private void configure(Entrance entrance) {
+        HeadLimits limits = entrance.session().headLimits();
         this.entrance = entrance;
-        this.stream = stream;
         boolean relaxed = entrance.frontend().config().http().acceptInvalidRequest();
         Compliance compliance = relaxed ? Compliance.RELAXED : Compliance.STRICT;
         this.parser =
                 carrier == null
-                        ? HeadParser.ofRequests(session.headLimits(), compliance)
-                        : HeadParser.ofTranslatedRequests(session.headLimits(), compliance);
-        this.exchange = new Exchange(session, this, stream, stream.responseBuffer());
-        this.unfinished = new UnfinishedRequest(exchange, stream);
+                        ? HeadParser.ofRequests(limits, compliance)
+                        : HeadParser.ofTranslatedRequests(limits, compliance);
+    }
+
+    private Exchange exchange() {
+        return loan.exchange();
+    }
+
+    private Stream stream() {
+        return exchange().stream();
+    }
+
+    private UnfinishedRequest unfinished() {
+        return new UnfinishedRequest(exchange());
     }
 
     // ---- channel events
@@ -184,8 +191,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         if (carrier != null) {
             greeted = true;
-            stream.openWithin(entrance.listener(), carrier);
-        } else if (Arrival.begin(ctx, entrance, stream)) {
+            stream().openWithin(entrance.listener(), carrier);
+        } else if (Arrival.begin(ctx, entrance, stream())) {
             loop.armIn(deadline, timeouts().clientMs());
         } else {
             abort();
@@ -194,9 +201,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
-        if (Arrival.complete(ctx, stream)) {
+        if (Arrival.complete(ctx, stream())) {
             greeted = true;
-            if (speaksHttp2()) {
+            if (Http2Signs.isAgreed(entrance, loan.session().client())) {
                 giveUpToHttp2();
             } else {
                 armForRequest();
@@ -222,18 +229,20 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelReadComplete(ChannelHandlerContext ctx) {
         if (ackDelayed) {
             ackDelayed = false;
-            if (requests == 0 || (phase == Phase.EXCHANGE && exchange.awaitsBody())) {
+            if (requests == 0 || (phase == Phase.EXCHANGE && exchange().awaitsBody())) {
                 TcpSockets.acknowledgeNow(ctx.channel());
             }
         }
-        exchange.clientReadComplete();
+        if (phase == Phase.EXCHANGE) {
+            exchange().clientReadComplete();
+        }
         flush();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
         if (phase == Phase.EXCHANGE && ctx.channel().isWritable()) {
-            exchange.clientWritable();
+            exchange().clientWritable();
         } else if (phase == Phase.IDLE && !reading && ctx.channel().isWritable()) {
             resumeReading();
             advance();
@@ -246,11 +255,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (event instanceof ChannelInputShutdownEvent) {
             endOfInput();
         } else if (event instanceof ProxyHeader header) {
-            header.applyTo(stream.client());
+            header.applyTo(loan.session().client());
         } else if (event instanceof HandshakeError error) {
-            stream.client().error(error.code(), error.text());
+            loan.session().client().error(error.code(), error.text());
         } else if (event instanceof BadRequest how && phase == Phase.IDLE) {
-            unfinished.withheld(how);
+            unfinished().withheld(how);
         }
     }
 
@@ -270,7 +279,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** Tells about a connection that ends before its handshakes do. */
     private void handshakeFailed(Arrival.Ending ending) {
         if (!greeted && phase == Phase.IDLE && context != null) {
-            Arrival.failed(context, entrance, stream, ending);
+            Arrival.failed(context, entrance, stream(), ending);
         }
     }
 
@@ -283,13 +292,13 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             case IDLE -> {
                 handshakeFailed(Arrival.Ending.CLOSED);
                 if (greeted && requests == 0) {
-                    unfinished.ended();
+                    unfinished().ended();
                 } else {
                     closeWhenTaken();
                 }
             }
-            case HEAD -> unfinished.ended();
-            case EXCHANGE -> exchange.clientEnded();
+            case HEAD -> unfinished().ended();
+            case EXCHANGE -> exchange().clientEnded();
             case CLOSING -> closeWhenTaken();
             case CLOSED -> {}
         }
@@ -310,11 +319,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         switch (phase) {
             case IDLE, CLOSING -> abort();
             case HEAD -> {
-                unfinished.aborted();
+                unfinished().aborted();
                 abort();
             }
             case EXCHANGE -> {
-                exchange.clientGone();
+                exchange().clientGone();
                 abort();
             }
             case CLOSED -> {}
@@ -336,7 +345,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                             case IDLE -> beginHead();
                             case HEAD -> readHead();
                             case EXCHANGE -> {
-                                exchange.clientRead();
+                                exchange().clientRead();
                                 yield phase == Phase.IDLE;
                             }
                             case CLOSING, CLOSED -> false;
@@ -359,9 +368,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         takeNewestConfiguration();
         if (carrier != null) {
-            stream.timers().accepted(stream.wallClockUs(), loop.nowNs());
+            stream().timers().accepted(stream().wallClockUs(), loop.nowNs());
         }
-        stream.timers().firstByte(loop.nowNs());
+        stream().timers().firstByte(loop.nowNs());
         phase = Phase.HEAD;
         Timeouts timeouts = timeouts();
         if (requests > 0 && timeouts.httpRequestMs() > 0) {
@@ -376,11 +385,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private void takeNewestConfiguration() {
         Entrance newest = entrance.newest();
         if (newest != entrance) {
-            Stream next = newest.newStream();
-            exchange.dispose();
-            next.continueFrom(newest.listener(), stream);
             entrance.left();
-            configure(newest, next);
+            configure(newest);
+            loan.followReload();
             newest.taken();
         }
     }
@@ -390,7 +397,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (bytes == null) {
             return false;
         }
-        HttpHead requestHead = stream.requestBuffer();
+        HttpHead requestHead = stream().requestBuffer();
         switch (parser.parse(bytes, requestHead)) {
             case NEED_MORE -> {
                 if (timeouts().httpRequestMs() == 0) {
@@ -402,47 +409,29 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 return false;
             }
             case ERROR -> {
-                if (isHttp2Preface()) {
+                boolean fresh = requests == 0 && carrier == null;
+                if (fresh
+                        && Http2Signs.isPreface(entrance, loan.session().client(), parser, bytes)) {
                     giveUpToHttp2();
                     return false;
                 }
-                MalformedHeads.capture(stream, null, parser, Check.present(input, "input"));
-                unfinished.malformed(parser.violation());
+                MalformedHeads.capture(stream(), null, parser, bytes);
+                unfinished().malformed(parser.violation());
             }
             case COMPLETE -> {
-                int refusal = exchange.upload().admit(requestHead, bytes, stream);
+                int refusal = exchange().upload().admit(requestHead, bytes, stream());
                 if (refusal != 0) {
-                    unfinished.refused(refusal);
+                    unfinished().refused(refusal);
                     return false;
                 }
                 loop.disarm(deadline);
                 phase = Phase.EXCHANGE;
                 requests++;
-                exchange.begin(carrier == null && requests == 1);
+                exchange().begin(carrier == null && requests == 1);
                 releaseConsumedInput();
             }
         }
         return phase == Phase.IDLE;
-    }
-
-    // ---- HTTP/2
-
-    /** Chosen in the TLS handshake: RFC 9113 section 3.2. */
-    private boolean speaksHttp2() {
-        TlsFacts tls = stream.client().tls();
-        return entrance.listener().bind().speaksHttp2() || (tls != null && tls.agreedOnHttp2());
-    }
-
-    /** With prior knowledge, RFC 9113 section 3.3: the preface looks like a request line. */
-    private boolean isHttp2Preface() {
-        TlsFacts tls = stream.client().tls();
-        return requests == 0
-                && carrier == null
-                && parser.violation() == Violation.HTTP2_PREFACE
-                && input != null
-                && input.getMedium(input.readerIndex()) == PRI
-                && (tls == null || tls.alpn() == null)
-                && stream.frontendConfig().http().upgradesToHttp2();
     }
 
     private void giveUpToHttp2() {
@@ -452,8 +441,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         phase = Phase.CLOSED;
         LiveSessions.of(entrance.session()).remove(this);
         loop.forget(deadline);
-        exchange.dispose();
-        http2.takeOver(former, entrance, stream, read);
+        http2.takeOver(former, entrance, loan.takeStream(), read);
     }
 
     /** The exchange is over and logged. */
@@ -463,11 +451,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         untakenBytes = 0;
         boolean lastOne = !keep || (inputEnded && bufferedBytes() == 0) || context().isRemoved();
+        loan.requestOver(lastOne);
         if (lastOne) {
             closeAfterFlush();
             return;
         }
-        stream.resetForNextRequest();
         phase = Phase.IDLE;
         resumeReading();
         if (carrier == null) {
@@ -488,7 +476,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     // ---- time
 
     private Timeouts timeouts() {
-        return exchange.frontendTimeouts();
+        return entrance.frontend().config().timeouts();
     }
 
     /** Before the first byte of a request. */
@@ -522,17 +510,17 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Whether nothing but the client keeps the request's body from going on. */
     boolean owesBody() {
-        return reading && exchange.awaitsBody();
+        return reading && phase == Phase.EXCHANGE && exchange().awaitsBody();
     }
 
     void sendsTooSlowly() {
-        exchange.clientTimedOut();
+        exchange().clientTimedOut();
     }
 
     /** The reset frees what the kernel holds for it. */
     void readsTooSlowly() {
         Connections.resetOnClose(channel());
-        exchange.clientTimedOut();
+        exchange().clientTimedOut();
         gone();
     }
 
@@ -553,11 +541,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                     handshakeFailed(Arrival.Ending.TIMEOUT);
                     abort();
                 } else {
-                    unfinished.timedOut(false);
+                    unfinished().timedOut(false);
                 }
             }
-            case HEAD -> unfinished.timedOut(true);
-            case EXCHANGE -> exchange.clientTimedOut();
+            case HEAD -> unfinished().timedOut(true);
+            case EXCHANGE -> exchange().clientTimedOut();
             case CLOSING -> abort();
             case CLOSED -> {}
         }
@@ -653,20 +641,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Says that nothing more comes, after what was written; the client may go on sending. */
     void finishSending() {
-        afterFlush(ClientConnection::shutdownOutput);
+        afterFlush(EndOfOutput::send);
     }
 
-    private static void shutdownOutput(Channel channel) {
-        if (channel instanceof DuplexChannel duplex) {
-            if (duplex.isActive()) {
-                HalfClose.shutdownOutput(duplex);
-            }
-        } else {
-            ChannelFuture _ = channel.writeAndFlush(EndOfOutput.INSTANCE);
-        }
-    }
-
-    private void afterFlush(java.util.function.Consumer<Channel> action) {
+    private void afterFlush(Consumer<Channel> action) {
         unflushed = false;
         ChannelFuture last = context().writeAndFlush(Unpooled.EMPTY_BUFFER);
         last.addListener(_ -> action.accept(last.channel()));
@@ -679,16 +657,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      * while: closing with unread input would make the kernel send a reset.
      */
     private void closeAfterFlush() {
-        boolean maySend = !inputEnded && (bufferedBytes() > 0 || exchange.clientMayStillSend());
+        boolean maySend = !inputEnded && (bufferedBytes() > 0 || !loan.isThrough());
         dropInput();
         phase = Phase.CLOSING;
         long patienceMs = maySend ? LINGER_MS : timeouts().clientMs();
         loop.armIn(deadline, patienceMs > 0 ? patienceMs : LINGER_MS);
         if (carrier != null) {
-            shutdownOutput(channel());
+            EndOfOutput.send(channel());
             afterFlush(_ -> abort());
         } else if (maySend) {
-            stream.tables().endSession();
+            loan.session().tracked().endSession();
             resumeReading();
             finishSending();
         } else {
@@ -709,39 +687,40 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         // A client does not send its first request again, and that may be on its way.
         if (phase == Phase.IDLE
                 && requests > 0
-                && !stream.frontendConfig().http().idleCloseOnResponse()) {
+                && !entrance.frontend().config().http().idleCloseOnResponse()) {
             closeAfterFlush();
         }
     }
 
     @Override
     public long number() {
-        return phase == Phase.EXCHANGE ? exchange.number() : -1;
+        return phase == Phase.EXCHANGE ? exchange().number() : -1;
     }
 
     @Override
     public @Nullable SessionView view() {
         return phase == Phase.EXCHANGE
-                ? exchange.view(
-                        SessionView.Side.of(
-                                channel(),
-                                bufferedBytes(),
-                                stream.figures().bytesFromClient(),
-                                loop.leftMs(deadline)))
+                ? exchange()
+                        .view(
+                                SessionView.Side.of(
+                                        channel(),
+                                        bufferedBytes(),
+                                        stream().figures().bytesFromClient(),
+                                        loop.leftMs(deadline)))
                 : null;
     }
 
     @Override
     public void shutDownIfOn(ServerRuntime server, ErrorKind reason) {
-        if (phase == Phase.EXCHANGE && server.continues(stream.serverRuntime())) {
-            exchange.shutDown(reason);
+        if (phase == Phase.EXCHANGE && server.continues(stream().serverRuntime())) {
+            exchange().shutDown(reason);
         }
     }
 
     @Override
     public void shutDown(ErrorKind reason) {
         if (phase == Phase.EXCHANGE) {
-            exchange.shutDown(reason);
+            exchange().shutDown(reason);
         } else {
             abort();
         }
@@ -750,7 +729,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     @Override
     public void cut() {
         if (phase == Phase.EXCHANGE) {
-            exchange.cut();
+            exchange().cut();
         } else {
             abort();
         }
@@ -765,9 +744,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         LiveSessions.of(entrance.session()).remove(this);
         loop.forget(deadline);
         dropInput();
-        exchange.dispose();
+        loan.close();
         privateConnections.close();
-        stream.close();
         entrance.left();
         if (context != null) {
             context.flush();

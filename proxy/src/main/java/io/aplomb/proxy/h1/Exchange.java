@@ -7,7 +7,6 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.http.HtxSizes;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.RetryCondition;
-import io.aplomb.model.proxy.Timeouts;
 import io.aplomb.proxy.compress.PageCompression;
 import io.aplomb.proxy.h2.StreamChannel;
 import io.aplomb.proxy.mirror.RequestCopy;
@@ -39,8 +38,8 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response: rules, server, forwarding in both directions, log. Reused for all
- * requests of a client connection; on its loop.
+ * One request and its response: rules, server, forwarding in both directions, log. Reused for
+ * requests of any client of its loop and configuration: see {@link SpareExchanges}.
  *
  * <pre>
  *  IDLE -> RULES <-> WAITING_FOR_BODY, PAUSED
@@ -77,7 +76,10 @@ final class Exchange implements Dispatch.Owner {
                 }
             };
 
-    private final ClientConnection client;
+    /** Whom it serves, or has served last. */
+    @SuppressWarnings("NullAway.Init") // nothing happens to it before it is lent
+    private ClientConnection client;
+
     private ExchangeState state = ExchangeState.IDLE;
 
     private @Nullable Verdict tarpitted;
@@ -87,21 +89,34 @@ final class Exchange implements Dispatch.Owner {
     /** The request's head is in the server's form. */
     private boolean headPrepared;
 
-    Exchange(
-            SessionContext session, ClientConnection client, Stream stream, HttpHead responseHead) {
+    Exchange(SessionContext session, Stream stream) {
         this.session = session;
         this.loop = session.loop();
-        this.client = client;
         this.stream = stream;
         this.dispatch = new Dispatch(loop, stream, session.newWish(), session.services(), this);
         this.upload = new RequestUpload(session.bufferBytes());
-        this.download = new ResponseDownload(this, dispatch, session, stream, responseHead);
+        this.download =
+                new ResponseDownload(this, dispatch, session, stream, stream.responseBuffer());
         this.lease = new ServerLease(this, session, stream);
         this.timeouts = new ExchangeTimeouts(stream);
         this.patience = new ExchangePatience(loop, stream, timeouts, upload, lease, deadline);
         this.bodyWait = new BodyWait(session.headLimits().maxHeadBytes());
         this.rules = new RequestRules(this, stream, download, bodyWait);
         this.ruleWait = new RuleWait(session, stream, this::continueAfterPause);
+    }
+
+    /** Between two requests: the next one is this client's. */
+    void lendTo(ClientConnection borrower) {
+        client = borrower;
+    }
+
+    /** Whether nothing is left of its last request that another client could meet. */
+    boolean isClean() {
+        return state == ExchangeState.IDLE && upload.isFinished();
+    }
+
+    Stream stream() {
+        return stream;
     }
 
     SessionContext session() {
@@ -130,10 +145,6 @@ final class Exchange implements Dispatch.Owner {
 
     RequestUpload upload() {
         return upload;
-    }
-
-    Timeouts frontendTimeouts() {
-        return timeouts.ofFrontend();
     }
 
     private HttpHead request() {
@@ -429,18 +440,7 @@ final class Exchange implements Dispatch.Owner {
 
     /** The client's connection broke. */
     void clientGone() {
-        ErrorKind kind =
-                switch (state) {
-                    case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;
-                    case TARPIT -> ErrorKind.QUEUE_ABORTED;
-                    case DISPATCHING -> dispatch.abortedHere();
-                    case AWAITING_RESPONSE ->
-                            request().majorVersion() == 2
-                                    ? ErrorKind.CLIENT_ABORTED
-                                    : ErrorKind.RESPONSE_ABORTED;
-                    case FORWARDING -> ErrorKind.CLIENT_ABORTED;
-                };
-        endGone(kind);
+        endGone(state.brokenByClient(dispatch, stream));
     }
 
     private void endGone(ErrorKind kind) {

@@ -1,5 +1,9 @@
 package io.aplomb.proxy.h1;
 
+import io.aplomb.proxy.reply.ErrorKind;
+import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.upstream.Dispatch;
+
 /** How far an {@link Exchange} is; its class comment draws the way. */
 enum ExchangeState {
     /** No request. */
@@ -17,5 +21,19 @@ enum ExchangeState {
     /** The request is on its way; no complete response head yet. */
     AWAITING_RESPONSE,
     /** The response's head went to the client. */
-    FORWARDING
+    FORWARDING;
+
+    /** How an exchange ends whose client's connection breaks in this state (manual 8.5). */
+    ErrorKind brokenByClient(Dispatch dispatch, Stream stream) {
+        return switch (this) {
+            case IDLE, RULES, WAITING_FOR_BODY, PAUSED -> ErrorKind.REQUEST_ABORTED;
+            case TARPIT -> ErrorKind.QUEUE_ABORTED;
+            case DISPATCHING -> dispatch.abortedHere();
+            case AWAITING_RESPONSE ->
+                    stream.requestBuffer().majorVersion() == 2
+                            ? ErrorKind.CLIENT_ABORTED
+                            : ErrorKind.RESPONSE_ABORTED;
+            case FORWARDING -> ErrorKind.CLIENT_ABORTED;
+        };
+    }
 }

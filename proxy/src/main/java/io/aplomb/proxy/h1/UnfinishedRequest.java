@@ -15,9 +15,9 @@ final class UnfinishedRequest {
     private final Exchange exchange;
     private final Stream stream;
 
-    UnfinishedRequest(Exchange exchange, Stream stream) {
+    UnfinishedRequest(Exchange exchange) {
         this.exchange = exchange;
-        this.stream = stream;
+        this.stream = exchange.stream();
     }
 
     /** It is none of HTTP. */

@@ -286,7 +286,7 @@ public final class ClientStreams extends Multiplexer implements LiveSession, Ent
         if (newest != entrance) {
             Stream former = session;
             session = newest.newStream();
-            session.continueFrom(newest.listener(), former);
+            session.continueFrom(newest.listener(), former.session());
             newest.taken();
             entrance.left();
             entrance = newest;

@@ -23,7 +23,6 @@ import io.aplomb.sample.facts.UserLists;
 import io.netty.channel.Channel;
 import java.time.ZoneId;
 import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,9 @@ import org.jspecify.annotations.Nullable;
  * statistics ask for. Mutable and reused; for the one event loop that owns the connection.
  *
  * <p>Life: {@link #open} at the accept; for each request {@link #requestHead()} is filled, the
- * rules run, the log is written, then {@link #resetForNextRequest}; {@link #close} at the end.
+ * rules run, the log is written, then {@link #resetForNextRequest}; {@link #close} at the end. What
+ * outlasts a request is in the {@link ClientSession}, so between requests it can {@link #serve}
+ * another client.
  */
 public final class Stream implements SampleContext {
 
@@ -46,16 +47,14 @@ public final class Stream implements SampleContext {
     private final HttpHead response;
     private final StreamTimers timers = new StreamTimers();
     private final Termination termination = new Termination();
-    private final StreamConnection client = new StreamConnection();
     private final StreamConnection serverSide = new StreamConnection();
     private final StreamVariables variables;
     private final StreamCaptures captures = new StreamCaptures();
-    private final TrackedCounters tracked;
     private final StreamFigures figures;
     private final PersistenceState persistence = new PersistenceState();
     private final RuleState ruleState = new RuleState();
 
-    private @Nullable ListenerRuntime listener;
+    private ClientSession session;
     private @Nullable BackendRuntime backend;
     private @Nullable ServerRuntime server;
     private boolean requestComplete;
@@ -67,15 +66,10 @@ public final class Stream implements SampleContext {
     private @Nullable Payload requestBody;
     private @Nullable Payload responseBody;
     private @Nullable String uniqueId;
-    private boolean firstRequest = true;
     private @Nullable BufferedBodies bodies;
     private HttpMethod clientMethod = HttpMethod.OTHER;
     private boolean notHttp;
     private @Nullable String section;
-    private boolean boundToServer;
-
-    /** By the name of their backend; null until one of them is to be preferred. */
-    private @Nullable Map<String, ServerRuntime> lastServers;
 
     /**
      * @param request head the request parser fills
@@ -85,24 +79,51 @@ public final class Stream implements SampleContext {
         this.world = world;
         this.request = request;
         this.response = response;
+        this.session = new ClientSession(world);
         this.variables =
                 new StreamVariables(
                         world.processVariables(),
-                        world.proxies().config().global().tuning().variables());
-        this.tracked = new TrackedCounters(world);
+                        world.proxies().config().global().tuning().variables(),
+                        session.variables());
         this.figures = new StreamFigures(this);
+    }
+
+    /** What it knows of its client beyond the present request. */
+    public ClientSession session() {
+        return session;
+    }
+
+    /**
+     * Between two requests: the next one is another client's.
+     *
+     * @param next of the same world; new, or idle since any stream's {@link #resetForNextRequest}
+     */
+    public void serve(ClientSession next) {
+        session = next;
+        variables.session(next.variables());
+        timers.accepted(next.idleSinceWallUs, next.idleSinceNs);
+        if (next.listener != null) {
+            declareCaptures(next.listener);
+        }
     }
 
     /** A client was accepted; its addresses are in {@link #client()} already. */
     public void open(ListenerRuntime accepting) {
-        listener = accepting;
-        boundToServer = false;
+        session.listener = accepting;
+        declareCaptures(accepting);
+        awaitRequest();
+    }
+
+    private void declareCaptures(ListenerRuntime accepting) {
         CaptureLayout layout = accepting.frontendRuntime().captureLayout();
         captures.declare(layout.requestLengths(), layout.responseLengths());
-        variables.beginSession();
-        firstRequest = true;
+    }
+
+    private void awaitRequest() {
         clearRequest();
-        timers.accepted(world.wallClockUs(), world.monotonicNs());
+        session.idleSinceWallUs = world.wallClockUs();
+        session.idleSinceNs = world.monotonicNs();
+        timers.accepted(session.idleSinceWallUs, session.idleSinceNs);
     }
 
     /**
@@ -113,47 +134,32 @@ public final class Stream implements SampleContext {
      */
     public void openWithin(ListenerRuntime accepting, Stream carrier) {
         open(accepting);
-        client.copy(carrier.client);
-        variables.shareSession(carrier.variables);
-        tracked.shareSession(carrier.tracked);
-        // As in HAProxy: a client of HTTP/2 can send any request again.
-        firstRequest = false;
+        session.share(carrier.session);
+        variables.session(session.variables());
     }
 
     /**
      * A reload has moved a kept connection here, with all that is known of its session.
      *
-     * @param former its stream until now, between two requests; this closes it
+     * @param former between two requests; this closes it
      */
-    public void continueFrom(ListenerRuntime accepting, Stream former) {
+    public void continueFrom(ListenerRuntime accepting, ClientSession former) {
         open(accepting);
-        client.copy(former.client);
-        variables.takeSession(former.variables);
-        tracked.takeOver(former.tracked);
-        firstRequest = former.firstRequest;
-        boundToServer = former.boundToServer;
-        lastServers = former.lastServers;
-        if (lastServers != null) {
-            lastServers.replaceAll((_, server) -> server.newest());
-        }
-        former.close();
+        session.takeOver(former);
+        variables.session(session.variables());
     }
 
     /** The exchange is over and logged, and the connection is kept for another one. */
     public void resetForNextRequest() {
-        tracked.endRequest();
-
-        firstRequest = false;
-        clearRequest();
-        timers.accepted(world.wallClockUs(), world.monotonicNs());
+        session.tracked().endRequest();
+        session.firstRequest = false;
+        awaitRequest();
     }
 
     /** The connection is gone and its last exchange logged. */
     public void close() {
-        tracked.endSession();
         clearRequest();
-        variables.beginSession();
-        listener = null;
+        session.close();
     }
 
     private void clearRequest() {
@@ -169,9 +175,10 @@ public final class Stream implements SampleContext {
         requestBody = null;
         responseBody = null;
         uniqueId = null;
+        clientMethod = HttpMethod.OTHER;
         request.reset();
         response.reset();
-        client.forgetRuled();
+        session.client().forgetRuled();
         captures.clear();
         variables.beginRequest();
         termination.reset();
@@ -194,7 +201,7 @@ public final class Stream implements SampleContext {
         if (request.targetOffset() != received) {
             captures.normalized(request, logged);
         }
-        tracked.requestArrived();
+        session.tracked().requestArrived();
         timers.requestDone(world.monotonicNs());
     }
 
@@ -219,7 +226,7 @@ public final class Stream implements SampleContext {
         notHttp = false;
         inputFinal = true;
         requestPayload = null;
-        client.httpMajorVersion(1);
+        session.client().httpMajorVersion(1);
     }
 
     @Override
@@ -237,33 +244,33 @@ public final class Stream implements SampleContext {
      * null.
      */
     public @Nullable ServerRuntime lastServer(BackendRuntime of) {
-        return lastServers == null ? null : lastServers.get(of.name());
+        return session.lastServers == null ? null : session.lastServers.get(of.name());
     }
 
     /** A request is through with a server, whose connection stays or not. */
     public void leftServer(ServerRuntime used, boolean connected) {
         BackendRuntime of = used.backendRuntime();
-        if (!boundToServer && !of.part().preferLastServer()) {
+        if (!session.boundToServer && !of.part().preferLastServer()) {
             return;
         }
-        if (lastServers == null) {
-            lastServers = new HashMap<>();
+        if (session.lastServers == null) {
+            session.lastServers = new HashMap<>();
         }
         if (connected) {
-            lastServers.put(of.name(), used);
+            session.lastServers.put(of.name(), used);
         } else {
-            lastServers.remove(of.name());
+            session.lastServers.remove(of.name());
         }
     }
 
     /** The server has begun an authentication that goes on with the next request. */
     public void bindToServer() {
-        boundToServer = true;
+        session.boundToServer = true;
     }
 
     /** Whether a request of this connection was bound to its server. */
     public boolean prefersLastServer() {
-        return boundToServer;
+        return session.boundToServer;
     }
 
     /** The expressions of this section are evaluated next. */
@@ -283,7 +290,8 @@ public final class Stream implements SampleContext {
                 && !request.target().startsWith("/");
     }
 
-    public void bodies(BufferedBodies source) {
+    /** Where rules find bodies that nobody has waited for; null for nowhere. */
+    public void bodies(@Nullable BufferedBodies source) {
         bodies = source;
     }
 
@@ -296,7 +304,7 @@ public final class Stream implements SampleContext {
     public void responseArrived() {
         responseComplete = true;
         variables.beginResponse();
-        tracked.responseArrived(response.status());
+        session.tracked().responseArrived(response.status());
         timers.responseDone(world.monotonicNs());
     }
 
@@ -386,7 +394,7 @@ public final class Stream implements SampleContext {
     }
 
     public StreamConnection client() {
-        return client;
+        return session.client();
     }
 
     public StreamConnection serverSide() {
@@ -412,7 +420,7 @@ public final class Stream implements SampleContext {
 
     /** Where the client came in; only while a session is open. */
     public ListenerRuntime entrance() {
-        return Check.present(listener, "listener");
+        return Check.present(session.listener, "listener");
     }
 
     public @Nullable BackendRuntime backendRuntime() {
@@ -522,12 +530,12 @@ public final class Stream implements SampleContext {
 
     @Override
     public ConnectionFacts clientConnection() {
-        return client;
+        return session.client();
     }
 
     @Override
     public @Nullable ListenerRuntime listener() {
-        return listener;
+        return session.listener;
     }
 
     @Override
@@ -578,7 +586,8 @@ public final class Stream implements SampleContext {
     @Override
     public @Nullable BackendRuntime backend() {
         // As long as none is chosen, a listen section is its own.
-        boolean own = backend == null && listener != null && frontendConfig().backend() != null;
+        boolean own =
+                backend == null && session.listener != null && frontendConfig().backend() != null;
         return own ? proxies().backend(frontendConfig().name()) : backend;
     }
 
@@ -599,7 +608,7 @@ public final class Stream implements SampleContext {
 
     @Override
     public TrackedCounters tables() {
-        return tracked;
+        return session.tracked();
     }
 
     @Override
@@ -632,7 +641,7 @@ public final class Stream implements SampleContext {
 
     @Override
     public boolean firstRequest() {
-        return firstRequest;
+        return session.firstRequest;
     }
 
     /** Makes the request or session that begins known to an active run queue. */

@@ -30,8 +30,11 @@ public final class StreamCaptures implements Captures {
     private @Nullable String requestCookie;
     private @Nullable String responseCookie;
 
-    /** Declares the slots of a frontend. */
+    /** Declares the slots of a frontend, while all are empty. */
     void declare(int[] requestSlotLengths, int[] responseSlotLengths) {
+        if (requestSlotLengths == requestLengths && responseSlotLengths == responseLengths) {
+            return;
+        }
         requestLengths = requestSlotLengths;
         responseLengths = responseSlotLengths;
         request = requestSlotLengths.length == 0 ? NO_TEXT : new String[requestSlotLengths.length];

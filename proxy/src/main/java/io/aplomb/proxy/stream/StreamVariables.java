@@ -16,15 +16,15 @@ public final class StreamVariables implements Variables {
     private final ProcessVariables process;
     private final GlobalSettings.VariableLimits limits;
     private VariableStore session;
-    private boolean sessionShared;
     private final VariableStore transaction;
     private final VariableStore message;
     private VariableScope messageScope = VariableScope.REQ;
 
-    StreamVariables(ProcessVariables process, GlobalSettings.VariableLimits limits) {
+    StreamVariables(
+            ProcessVariables process, GlobalSettings.VariableLimits limits, VariableStore session) {
         this.process = process;
         this.limits = limits;
-        this.session = process.newStore();
+        this.session = session;
         this.transaction = process.newStore();
         this.message = process.newStore();
     }
@@ -32,7 +32,7 @@ public final class StreamVariables implements Variables {
     /** Those of a health check, which has the scope {@code check} where a stream has messages. */
     public static StreamVariables ofCheck(
             ProcessVariables process, GlobalSettings.VariableLimits limits) {
-        StreamVariables variables = new StreamVariables(process, limits);
+        StreamVariables variables = new StreamVariables(process, limits, process.newStore());
         variables.messageScope = VariableScope.CHECK;
         return variables;
     }
@@ -92,24 +92,12 @@ public final class StreamVariables implements Variables {
     /** Forgets all but those of the process. */
     public void beginSession() {
         beginRequest();
-        if (sessionShared) {
-            sessionShared = false;
-            session = process.newStore();
-        } else {
-            session.clear();
-        }
+        session.clear();
     }
 
-    /** Takes the store itself: streams of HTTP/2 that are under way share it. */
-    void takeSession(StreamVariables former) {
-        session = former.session;
-        former.sessionShared = true;
-    }
-
-    /** Variables of the session are those of another stream of the same connection. */
-    void shareSession(StreamVariables carrier) {
-        session = carrier.session;
-        sessionShared = true;
+    /** Those of the scope {@code sess} are in this store from now on. */
+    void session(VariableStore store) {
+        session = store;
     }
 
     private @Nullable VariableStore open(VariableScope scope) {

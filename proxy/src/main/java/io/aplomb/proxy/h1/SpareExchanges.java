@@ -1,0 +1,76 @@
+package io.aplomb.proxy.h1;
+
+import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.session.Entrance;
+import io.aplomb.proxy.session.SessionContext;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The exchanges of one loop that serve nobody just now. A connection has one only while it has a
+ * request.
+ *
+ * <p>An exchange with its stream and heads is three times the rest of a connection. Were it the
+ * connection's own, the collector would have to copy it for each client that stays some seconds,
+ * and its pauses would grow by as much.
+ *
+ * <p>Only an exchange that ended in order comes back, and not before the end of the round: what
+ * ended it is still on the stack, and may yet speak to its client. For the loop's own thread.
+ */
+final class SpareExchanges {
+
+    /** Some 3 MB. What a burst has made beyond that is left to the collector. */
+    private static final int MAX_SPARE = 512;
+
+    private final Loop loop;
+    private final Deque<Exchange> spare = new ArrayDeque<>();
+    private final Deque<ExchangeLoan> finished = new ArrayDeque<>();
+    private final Runnable reclaim = this::reclaim;
+
+    /** The configuration of all that are spare. */
+    private @Nullable SessionContext context;
+
+    private SpareExchanges(Loop loop) {
+        this.loop = loop;
+    }
+
+    /** Those of a context's loop. */
+    static SpareExchanges of(SessionContext context) {
+        return context.local(SpareExchanges.class, SpareExchanges::new);
+    }
+
+    /** The one that was used last, as the processor's cache may still have it; or a new one. */
+    Exchange take(Entrance entrance) {
+        Exchange known = entrance.session() == context ? spare.pollLast() : null;
+        return known != null ? known : new Exchange(entrance.session(), entrance.newStream());
+    }
+
+    /** Settles a loan when the events of this round are dealt with. */
+    void reclaimSoon(ExchangeLoan loan) {
+        if (finished.isEmpty() && !loop.executor().isShuttingDown()) {
+            loop.execute(reclaim);
+        }
+        finished.add(loan);
+    }
+
+    private void reclaim() {
+        for (ExchangeLoan loan = finished.poll(); loan != null; loan = finished.poll()) {
+            loan.settle();
+        }
+    }
+
+    /** Takes one back from a client of that entrance. Those of former configurations go. */
+    void keep(Exchange exchange, Entrance entrance) {
+        if (exchange.session() != context && entrance.newest() == entrance) {
+            spare.forEach(Exchange::dispose);
+            spare.clear();
+            context = exchange.session();
+        }
+        if (exchange.session() == context && spare.size() < MAX_SPARE) {
+            spare.addLast(exchange);
+        } else {
+            exchange.dispose();
+        }
+    }
+}
