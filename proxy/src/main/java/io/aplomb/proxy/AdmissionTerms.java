@@ -14,6 +14,7 @@ import io.aplomb.sample.acl.PatternView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a configuration decides once for a connection, before its first request. A reload moves
@@ -28,7 +29,7 @@ final class AdmissionTerms {
             boolean proxyHeader,
             int netScalerMagic,
             boolean tls,
-            boolean http2) {}
+            Bind.@Nullable Protocol protocol) {}
 
     private final Bind bind;
     private final TlsContexts tls;
@@ -50,7 +51,7 @@ final class AdmissionTerms {
                         bind.acceptProxy(),
                         bind.options().netScalerMagic(),
                         bind.tls() != null,
-                        bind.speaksHttp2());
+                        bind.protocol());
         add("connection", frontend.rules().tcpRequestConnection());
         add("session", frontend.rules().tcpRequestSession());
         if (!entrance.isHttp()) {

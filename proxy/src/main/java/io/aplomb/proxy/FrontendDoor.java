@@ -4,6 +4,7 @@ import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.ListenOptions;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.proxy.h1.ClientConnection;
+import io.aplomb.proxy.h1.Multiplexing;
 import io.aplomb.proxy.h2.ClientStreams;
 import io.aplomb.proxy.net.Admission;
 import io.aplomb.proxy.net.Listener;
@@ -171,7 +172,11 @@ final class FrontendDoor implements Admission, Entrance.Door {
     }
 
     private static void toHttp(HttpUpgrade upgrade) {
-        ClientConnection.upgrade(upgrade, FrontendDoor::toHttp2);
+        ClientConnection.upgrade(upgrade, multiplexing(upgrade.protocol()));
+    }
+
+    private static Multiplexing multiplexing(Bind.@Nullable Protocol demanded) {
+        return demanded == Bind.Protocol.HTTP_1 ? Multiplexing.NEVER : FrontendDoor::toHttp2;
     }
 
     private static void toHttp2(
@@ -201,7 +206,7 @@ final class FrontendDoor implements Admission, Entrance.Door {
         }
         pipeline.addLast(
                 frontend.config().mode() == Proxy.Mode.HTTP
-                        ? new ClientConnection(entrance, FrontendDoor::toHttp2)
+                        ? new ClientConnection(entrance, multiplexing(bind().protocol()))
                         : new TcpSession(entrance, FrontendDoor::toHttp));
         loop.adopt(connection);
         if (options().nice() != 0) { // for the handshakes, before there is a stream

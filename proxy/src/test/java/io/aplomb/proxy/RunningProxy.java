@@ -191,7 +191,7 @@ public final class RunningProxy implements AutoCloseable {
                 bind.position(),
                 bind.tls(),
                 bind.acceptProxy(),
-                bind.speaksHttp2(),
+                bind.protocol(),
                 bind.maxConn(),
                 bind.backlog(),
                 bind.transparent(),

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * port range makes several.
  *
  * @param id unique number in the frontend, shown as {@code sid} with {@code option socket-stats}
- * @param speaksHttp2 {@code proto h2}: clients begin with HTTP/2 without asking
+ * @param protocol of {@code proto}; null where the mode and the client decide
  * @param maxConn concurrent connections, 0 for no limit of its own
  * @param mss largest segment; a negative one is taken off the client's; 0 for the system's
  * @param access of a unix socket in the file system
@@ -21,7 +21,7 @@ public record Bind(
         SourcePosition position,
         @Nullable TlsServer tls,
         boolean acceptProxy,
-        boolean speaksHttp2,
+        @Nullable Protocol protocol,
         int maxConn,
         int backlog,
         boolean transparent,
@@ -32,4 +32,18 @@ public record Bind(
         int mss,
         @Nullable String networkInterface,
         ListenOptions options,
-        SocketAccess access) {}
+        SocketAccess access) {
+
+    /** The only one that clients may speak. */
+    public enum Protocol {
+        HTTP_1,
+        /** They begin with it without asking. */
+        HTTP_2,
+        /** A session of TCP mode never goes on in HTTP mode. */
+        NONE
+    }
+
+    public boolean speaksHttp2() {
+        return protocol == Protocol.HTTP_2;
+    }
+}

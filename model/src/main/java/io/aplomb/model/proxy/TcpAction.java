@@ -19,7 +19,7 @@ public sealed interface TcpAction {
     record Close() implements TcpAction {}
 
     /** {@code switch-mode http [proto h2]}. */
-    record SwitchToHttp(boolean http2) implements TcpAction {}
+    record SwitchToHttp(Bind.@Nullable Protocol protocol) implements TcpAction {}
 
     /** Expects a PROXY protocol header from this client. */
     record ExpectProxy() implements TcpAction {}

@@ -131,7 +131,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         connection.greeted = true;
         connection.input = from.read();
         from.former().pipeline().replace(from.former().handler(), null, connection);
-        if (from.http2() || Http2Signs.isAgreed(from.entrance(), from.stream().client())) {
+        if (from.http2() || connection.speaksHttp2()) {
             connection.giveUpToHttp2();
             return;
         }
@@ -203,7 +203,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void channelActive(ChannelHandlerContext ctx) {
         if (Arrival.complete(ctx, stream())) {
             greeted = true;
-            if (Http2Signs.isAgreed(entrance, loan.session().client())) {
+            if (speaksHttp2()) {
                 giveUpToHttp2();
             } else {
                 armForRequest();
@@ -409,7 +409,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 return false;
             }
             case ERROR -> {
-                boolean fresh = requests == 0 && carrier == null;
+                boolean fresh = requests == 0 && http2 != Multiplexing.NEVER;
                 if (fresh
                         && Http2Signs.isPreface(entrance, loan.session().client(), parser, bytes)) {
                     giveUpToHttp2();
@@ -432,6 +432,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             }
         }
         return phase == Phase.IDLE;
+    }
+
+    private boolean speaksHttp2() {
+        return http2 != Multiplexing.NEVER && Http2Signs.isAgreed(entrance, loan.session().client());
     }
 
     private void giveUpToHttp2() {

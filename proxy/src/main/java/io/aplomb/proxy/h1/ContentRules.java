@@ -37,7 +37,13 @@ final class ContentRules {
         TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
         stream.inputFinal(true);
         return switch (verdict) {
-            case ACCEPT, SWITCH_TO_HTTP, SWITCH_TO_HTTP2, EXPECT_PROXY, EXPECT_NETSCALER, FAILED ->
+            case ACCEPT,
+                    SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
+                    SWITCH_TO_HTTP2,
+                    EXPECT_PROXY,
+                    EXPECT_NETSCALER,
+                    FAILED ->
                     Outcome.PASS;
             case MORE_INPUT -> {
                 stream.ruleState().pause(new RulePause.Input(patienceMs));
@@ -69,6 +75,7 @@ final class ContentRules {
             case MORE_INPUT -> Outcome.PAUSE;
             case ACCEPT,
                     SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
                     SWITCH_TO_HTTP2,
                     EXPECT_PROXY,
                     EXPECT_NETSCALER,

@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Multiplexing {
 
-    /** For what is a stream of HTTP/2 already. */
+    /** For what is a stream of HTTP/2 already, and for {@code proto h1}. */
     Multiplexing NEVER =
             (_, _, _, _) -> {
-                throw new IllegalStateException("HTTP/2 inside a stream of HTTP/2");
+                throw new IllegalStateException("HTTP/2 where only HTTP/1 is spoken");
             };
 
     /**

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.rules;
 
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.Rule;
 import io.aplomb.model.proxy.TcpAction;
@@ -138,8 +139,12 @@ public final class TcpRules {
             case TcpAction.Accept _ -> TcpVerdict.ACCEPT;
             case TcpAction.Reject _ -> TcpVerdict.REJECT;
             case TcpAction.SilentDrop _ -> TcpVerdict.SILENT_DROP;
-            case TcpAction.SwitchToHttp(boolean http2) ->
-                    http2 ? TcpVerdict.SWITCH_TO_HTTP2 : TcpVerdict.SWITCH_TO_HTTP;
+            case TcpAction.SwitchToHttp(Bind.Protocol protocol) ->
+                    switch (protocol) {
+                        case HTTP_1 -> TcpVerdict.SWITCH_TO_HTTP1;
+                        case HTTP_2 -> TcpVerdict.SWITCH_TO_HTTP2;
+                        case null, default -> TcpVerdict.SWITCH_TO_HTTP;
+                    };
             case TcpAction.Close _ -> TcpVerdict.CLOSE;
             case TcpAction.ExpectNetScaler _ -> TcpVerdict.EXPECT_NETSCALER;
             case TcpAction.ExpectProxy _ -> TcpVerdict.EXPECT_PROXY;

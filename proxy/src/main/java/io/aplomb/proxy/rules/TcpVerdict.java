@@ -10,6 +10,8 @@ public enum TcpVerdict {
     EXPECT_NETSCALER,
     /** Go on in HTTP mode. */
     SWITCH_TO_HTTP,
+    /** Go on in HTTP mode, where the client has to speak HTTP/1. */
+    SWITCH_TO_HTTP1,
     /** Go on in HTTP mode, where the client has to speak HTTP/2. */
     SWITCH_TO_HTTP2,
     /** Close; a connection rule resets. */

@@ -41,7 +41,13 @@ public final class Arrival {
         Tracer.install(stream.frontendConfig(), ctx.pipeline(), ctx.handler());
         TcpVerdict verdict = TcpRules.connection(stream);
         return switch (verdict) {
-            case ACCEPT, SWITCH_TO_HTTP, SWITCH_TO_HTTP2, MORE_INPUT, PAUSE, FAILED ->
+            case ACCEPT,
+                    SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
+                    SWITCH_TO_HTTP2,
+                    MORE_INPUT,
+                    PAUSE,
+                    FAILED ->
                     accepted(stream);
             case EXPECT_PROXY -> {
                 if (ctx.pipeline().get(ProxyHeaderReader.class) == null) {
@@ -100,6 +106,7 @@ public final class Arrival {
             case REJECT, CLOSE -> false;
             case ACCEPT,
                     SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
                     SWITCH_TO_HTTP2,
                     MORE_INPUT,
                     PAUSE,

@@ -1,5 +1,6 @@
 package io.aplomb.proxy.session;
 
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.stream.Stream;
 import io.netty.buffer.ByteBuf;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param entrance its place there is now the next handler's to give back
  * @param read what has come already; taken over
  * @param inputEnded whether the client has finished sending
- * @param http2 whether a rule has said that it speaks HTTP/2
+ * @param protocol that a rule or the {@code bind} line demands, null for any
  * @param backend the one in HTTP mode that was chosen, null when a rule has switched
  */
 public record HttpUpgrade(
@@ -22,5 +23,10 @@ public record HttpUpgrade(
         Stream stream,
         @Nullable ByteBuf read,
         boolean inputEnded,
-        boolean http2,
-        @Nullable BackendRuntime backend) {}
+        Bind.@Nullable Protocol protocol,
+        @Nullable BackendRuntime backend) {
+
+    public boolean http2() {
+        return protocol == Bind.Protocol.HTTP_2;
+    }
+}

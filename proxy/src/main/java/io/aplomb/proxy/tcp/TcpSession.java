@@ -1,6 +1,7 @@
 package io.aplomb.proxy.tcp;
 
 import io.aplomb.base.Check;
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.Timeouts;
 import io.aplomb.proxy.net.Addresses;
@@ -279,8 +280,8 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 endDelay();
                 yield true;
             }
-            case SWITCH_TO_HTTP, SWITCH_TO_HTTP2 -> {
-                upgrade(verdict == TcpVerdict.SWITCH_TO_HTTP2, stream.backendRuntime());
+            case SWITCH_TO_HTTP, SWITCH_TO_HTTP1, SWITCH_TO_HTTP2 -> {
+                upgrade(verdict, stream.backendRuntime());
                 yield false;
             }
             case PAUSE -> {
@@ -318,7 +319,16 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
         loop.disarm(serverDeadline);
     }
 
-    private void upgrade(boolean http2, @Nullable BackendRuntime backend) {
+    private void upgrade(TcpVerdict how, @Nullable BackendRuntime backend) {
+        Bind.Protocol protocol = entrance.listener().bind().protocol();
+        if (protocol == Bind.Protocol.NONE) {
+            fail(ErrorKind.BAD_REQUEST);
+            return;
+        }
+        if (how != TcpVerdict.SWITCH_TO_HTTP) {
+            protocol =
+                    how == TcpVerdict.SWITCH_TO_HTTP1 ? Bind.Protocol.HTTP_1 : Bind.Protocol.HTTP_2;
+        }
         retire();
         stream.upgradeToHttp();
         http.accept(
@@ -328,7 +338,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         stream,
                         client.handOver(),
                         client.inputEnded(),
-                        http2,
+                        protocol,
                         backend));
     }
 
@@ -339,7 +349,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             return false;
         }
         if (backend.isHttp()) {
-            upgrade(false, backend);
+            upgrade(TcpVerdict.SWITCH_TO_HTTP, backend);
             return false;
         }
         inBackend = true;
@@ -492,6 +502,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                         PAUSE,
                         FAILED,
                         SWITCH_TO_HTTP,
+                        SWITCH_TO_HTTP1,
                         SWITCH_TO_HTTP2 ->
                         endDelay();
                 case MORE_INPUT -> {

@@ -230,7 +230,7 @@ final class LoadedTlsContextsTest {
                 LINE,
                 tls,
                 false,
-                false,
+                null,
                 0,
                 0,
                 false,

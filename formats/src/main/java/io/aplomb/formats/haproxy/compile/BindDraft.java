@@ -20,7 +20,7 @@ final class BindDraft {
     @Nullable String name;
     final TlsServerDraft tls = new TlsServerDraft();
     boolean acceptProxy;
-    boolean speaksHttp2;
+    Bind.@Nullable Protocol protocol;
     int maxConn;
     int backlog;
     boolean transparent;
@@ -72,7 +72,7 @@ final class BindDraft {
                 position(),
                 tls.build(global.tls()),
                 acceptProxy,
-                speaksHttp2,
+                protocol,
                 maxConn,
                 backlog > 0 ? backlog : frontend.backlog,
                 transparent,

@@ -1,6 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.formats.text.Refusal;
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.TlsServer;
 import java.util.Arrays;
 import java.util.List;
@@ -31,11 +32,7 @@ final class BindTlsParameters {
                 });
         registry.on("alpn", (line, bind) -> bind.tls.alpn = TlsVersions.protocols(line));
         registry.on("no-alpn", (line, bind) -> bind.tls.alpn = List.of());
-        registry.on(
-                "proto",
-                (line, bind) ->
-                        bind.speaksHttp2 =
-                                line.oneOf("protocol", List.of("h1", "h2", "none")).equals("h2"));
+        registry.on("proto", (line, bind) -> bind.protocol = protocol(line, "h1", "h2", "none"));
         registry.on("ciphers", (line, bind) -> bind.tls.ciphers = line.text("ciphers"));
         registry.on(
                 "ciphersuites", (line, bind) -> bind.tls.cipherSuites = line.text("cipher suites"));
@@ -51,6 +48,14 @@ final class BindTlsParameters {
         verification(registry);
         generation(registry);
         versions(registry);
+    }
+
+    static Bind.Protocol protocol(Line line, String... allowed) throws Refusal {
+        return switch (line.oneOf("protocol", List.of(allowed))) {
+            case "h1" -> Bind.Protocol.HTTP_1;
+            case "h2" -> Bind.Protocol.HTTP_2;
+            default -> Bind.Protocol.NONE;
+        };
     }
 
     private void files(Registry<BindDraft> registry) {

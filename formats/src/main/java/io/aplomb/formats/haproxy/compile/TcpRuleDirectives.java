@@ -228,6 +228,6 @@ final class TcpRuleDirectives {
         }
         line.oneOf("mode", List.of("http"));
         return new TcpAction.SwitchToHttp(
-                line.takeIf("proto") && line.oneOf("protocol", List.of("h1", "h2")).equals("h2"));
+                line.takeIf("proto") ? BindTlsParameters.protocol(line, "h1", "h2") : null);
     }
 }
