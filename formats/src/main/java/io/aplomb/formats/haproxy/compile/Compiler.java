@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,15 +98,16 @@ final class Compiler {
 
     private List<ProxyDraft> proxies(ConfigTree tree) {
         IdentityHashMap<Section, ProxyDraft> defaults = new IdentityHashMap<>();
+        InheritedRules inheritedRules = new InheritedRules(load);
         List<ProxyDraft> proxies = new ArrayList<>();
         for (Section section : tree.sections()) {
             if (!section.kind().inherits()) {
                 continue;
             }
+            Optional<ProxyDraft> parent = tree.defaultsFor(section).map(defaults::get);
+            parent.ifPresent(inherited -> inheritedRules.check(section, inherited));
             ProxyDraft draft =
-                    tree.defaultsFor(section)
-                            .map(defaults::get)
-                            .map(inherited -> new ProxyDraft(section, inherited))
+                    parent.map(inherited -> new ProxyDraft(section, inherited))
                             .orElseGet(() -> new ProxyDraft(section));
             inlineBind(section, draft);
             read(section, directives.proxy(), draft);

@@ -8,6 +8,7 @@ import io.aplomb.model.proxy.TcpAction;
 import io.aplomb.model.proxy.TraceFilter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The rule sets of a section being read, those of its defaults first. */
@@ -52,6 +53,19 @@ final class RulesDraft {
                     new Rule<>(
                             new HttpAction.StrictMode(true), null, defaults.getLast().position()));
         }
+    }
+
+    /** The {@code tcp-*} and {@code http-*} rules. */
+    Stream<Rule<?>> all() {
+        return Stream.of(
+                        tcpRequestConnection,
+                        tcpRequestSession,
+                        tcpRequestContent,
+                        tcpResponseContent,
+                        httpRequest,
+                        httpResponse,
+                        httpAfterResponse)
+                .flatMap(List::stream);
     }
 
     void noteHttpRule(Word at) {

@@ -61,6 +61,31 @@ class OverridingTest {
                 .isEqualTo(new SocketAccess(-1, 0, 1, null, null));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "http-request deny;listen l;bind :1, only a frontend or a backend can",
+        "http-request deny;defaults e from d, only a frontend or a backend can",
+        "http-request deny;backend b;frontend f;bind :1, not both",
+        "http-request deny;frontend f;bind :1;backend b, not both",
+        "tcp-request session reject;backend b, are for frontends",
+        "tcp-response content reject;frontend f;bind :1, is for backends",
+        "http-request track-sc0 src;backend b;stick-table type ip size 9, must name its table",
+        "acl up srv_is_up(s);http-request deny if up;backend b;server s ::1:1, name the backend",
+        "http-request deny if { srv_is_up(b/s) };backend b;server s ::1:1;backend c,",
+        "http-request track-sc0 src;defaults;listen l;bind :1,",
+        "tcp-request inspect-delay 1s;listen l;bind :1,"
+    })
+    void rulesOfDefaults_inherited_areRefusedWhereHaproxyDoes(String lines, String error) {
+        LoadResult result = load("global;stats socket /s;defaults d;mode http;" + lines);
+
+        if (error == null) {
+            assertThat(result.config()).isNotNull();
+        } else {
+            assertThat(result.config()).isNull();
+            assertThat(result.diagnostics()).anyMatch(each -> each.message().contains(error));
+        }
+    }
+
     @Test
     void patternFile_withCrOrNulInALine_losesTheRestOfThatLine() {
         var files = new ResolverResources(new MemoryFiles(Map.of("f", "a\r\n#b\rc\nd\0e\n")));
