@@ -76,9 +76,9 @@ final class HeaderEdits {
         return !name.equalsIgnoreCase("host") || Authority.followHost(head);
     }
 
-    /** A value that matches anywhere becomes the replacement as a whole. */
+    /** A value that matches anywhere, less the blanks a rule gave it, is replaced as a whole. */
     private static String replaceWhole(String value, ReplaceHeader action, Scratch scratch) {
-        Matcher matcher = Regexes.search(action.pattern(), value);
+        Matcher matcher = Regexes.search(action.pattern(), value.trim());
         return matcher != null
                 ? Replacement.expand(matcher, scratch.render(action.replacement()))
                 : value;

@@ -22,7 +22,7 @@ final class HeaderValues {
             HttpHead head, @Nullable FieldName name, boolean split, Predicate<String> test) {
         int index = next(head, name, 0);
         while (index >= 0) {
-            String line = head.value(index);
+            String line = withoutBlanks(head.value(index));
             if (split ? anyPart(line, test) : test.test(line)) {
                 return true;
             }
@@ -59,6 +59,23 @@ final class HeaderValues {
                 });
         int index = occurrence < 0 ? values.size() + occurrence : occurrence - 1;
         return index >= 0 && index < values.size() ? values.get(index) : null;
+    }
+
+    /** Received values have none at their ends, but a rule can write some. */
+    private static String withoutBlanks(String value) {
+        int from = 0;
+        int to = value.length();
+        while (from < to && isBlank(value.charAt(from))) {
+            from++;
+        }
+        while (to > from && isBlank(value.charAt(to - 1))) {
+            to--;
+        }
+        return value.substring(from, to);
+    }
+
+    private static boolean isBlank(char c) {
+        return c == ' ' || c == '\t';
     }
 
     private static int next(HttpHead head, @Nullable FieldName name, int from) {
