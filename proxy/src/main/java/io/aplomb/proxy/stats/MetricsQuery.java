@@ -35,7 +35,7 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
         }
     }
 
-    /** Null when a scope is unknown: the request is a bad one. */
+    /** Null when a scope is unknown or has no value: the request is a bad one. */
     static @Nullable MetricsQuery parse(String query) {
         Set<Scope> scopes = EnumSet.noneOf(Scope.class);
         boolean noMaintenance = false;
@@ -44,6 +44,8 @@ record MetricsQuery(Set<Scope> scopes, boolean noMaintenance) {
             named |= word.startsWith("scope=");
             if (word.equals("no-maint")) {
                 noMaintenance = true;
+            } else if (word.equals("scope")) {
+                return null;
             } else if (word.equals("scope=*")) {
                 scopes.addAll(EnumSet.allOf(Scope.class));
             } else if (word.equals("scope=")) {

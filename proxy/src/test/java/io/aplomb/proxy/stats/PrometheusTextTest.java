@@ -48,6 +48,12 @@ class PrometheusTextTest {
                 .isEqualTo(400);
     }
 
+    @Test
+    void metrics_scopeWithoutValue_isABadRequest() {
+        assertThat(service.answer(sample.running(), List.of(), "GET", "scope").status())
+                .isEqualTo(400);
+    }
+
     private String metrics(String query) {
         return new String(service.answer(sample.running(), List.of(), "GET", query).body(), UTF_8);
     }
