@@ -22,6 +22,10 @@ final class HeadBytes {
         this.maxLength = Math.multiplyExact(maxHeadBytes, DEAD_BYTES_FACTOR);
     }
 
+    int maxHeadBytes() {
+        return maxLength / DEAD_BYTES_FACTOR;
+    }
+
     /** Makes room for more bytes; false if the bound forbids it. */
     boolean reserve(int extraBytes) {
         if (extraBytes > maxLength - length) {

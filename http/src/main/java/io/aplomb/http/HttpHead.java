@@ -38,7 +38,9 @@ public final class HttpHead {
     final HeadBytes bytes;
     final FieldList fields;
     final StartLine start;
-    private final int maxEncodedBytes;
+
+    /** What edits may make of it now. */
+    private int roomBytes;
 
     int facts;
 
@@ -57,7 +59,7 @@ public final class HttpHead {
         this.bytes = new HeadBytes(limits.maxEncodedBytes());
         this.fields = new FieldList(bytes, limits.dialect());
         this.start = new StartLine(bytes);
-        this.maxEncodedBytes = limits.maxEncodedBytes();
+        this.roomBytes = limits.maxEncodedBytes();
         reset();
     }
 
@@ -67,7 +69,12 @@ public final class HttpHead {
 
     /** The room for a head with all edits: {@code tune.bufsize}. */
     public int maxEncodedBytes() {
-        return maxEncodedBytes;
+        return bytes.maxHeadBytes();
+    }
+
+    /** Keeps so much of that room from the edits to come; 0 gives them all of it again. */
+    public void withhold(int takenBytes) {
+        roomBytes = maxEncodedBytes() - takenBytes;
     }
 
     /** Empties it for the next message. */
@@ -514,7 +521,7 @@ public final class HttpHead {
     }
 
     private boolean fits(int extraBytes) {
-        return extraBytes <= maxEncodedBytes - HtxSizes.occupied(this);
+        return extraBytes <= roomBytes - HtxSizes.occupied(this);
     }
 
     private String text(int offset, int length) {

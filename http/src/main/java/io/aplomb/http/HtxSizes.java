@@ -51,7 +51,7 @@ public final class HtxSizes {
     }
 
     /** How much of {@code tune.bufsize} a head takes in its dialect. */
-    static int occupied(HttpHead head) {
+    public static int occupied(HttpHead head) {
         return head.dialect() == Dialect.HAPROXY
                 ? HEADER_BYTES + ofHead(head) + DESCRIPTOR_BYTES * (head.fields.count + 2)
                 : head.encodedBytes();

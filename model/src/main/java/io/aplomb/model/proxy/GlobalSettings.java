@@ -108,6 +108,7 @@ public record GlobalSettings(
      *
      * @param bufferSizeBytes {@code tune.bufsize}: bounds a message head and a buffered body
      * @param maxRewriteBytes {@code tune.maxrewrite}: room kept for header rewriting
+     * @param boundsRewrites whether that was written, so that a body leaves rules no more
      * @param maxHeaders {@code tune.http.maxhdr}
      * @param cookieLength {@code tune.http.cookielen}: captured cookie bytes
      * @param logUriBytes {@code tune.http.logurilen}
@@ -118,6 +119,7 @@ public record GlobalSettings(
     public record Tuning(
             int bufferSizeBytes,
             int maxRewriteBytes,
+            boolean boundsRewrites,
             int maxHeaders,
             int cookieLength,
             int logUriBytes,
@@ -134,6 +136,7 @@ public record GlobalSettings(
                 new Tuning(
                         16_384,
                         1_024,
+                        false,
                         101,
                         63,
                         1_024,

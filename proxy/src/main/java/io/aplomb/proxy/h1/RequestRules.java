@@ -56,6 +56,14 @@ final class RequestRules implements BufferedBodies {
 
     /** What becomes of the request; null when it has no backend. */
     @Nullable Verdict run() {
+        int unreadBytes = exchange.upload().hasBody() ? exchange.client().bufferedBytes() : 0;
+        RewriteRoom.share(exchange.session(), stream.requestBuffer(), unreadBytes);
+        Verdict verdict = frontendAndBackend();
+        RewriteRoom.reclaim(stream.requestBuffer());
+        return verdict;
+    }
+
+    private @Nullable Verdict frontendAndBackend() {
         Verdict verdict = inBackend ? Plain.CONTINUE : frontend();
         if (!verdict.goesOn()) {
             return verdict;

@@ -351,7 +351,9 @@ final class ResponseDownload {
     }
 
     private void runRules(ServerConnection server, ByteBuf in) {
+        RewriteRoom.share(exchange.session(), head, in.readableBytes());
         Verdict verdict = ResponsePhases.response(stream);
+        RewriteRoom.reclaim(head);
         if (verdict instanceof Verdict.WaitForBody wait) {
             if (!wait.equals(waiting)) {
                 waiting = wait;

@@ -103,6 +103,7 @@ final class GlobalDraft {
 
     int bufferSizeBytes = Tuning.DEFAULT.bufferSizeBytes();
     int maxRewriteBytes = Tuning.DEFAULT.maxRewriteBytes();
+    boolean boundsRewrites;
     int stickCounters = CounterActions.USUAL_COUNTERS;
     int maxHeaders = Tuning.DEFAULT.maxHeaders();
     int cookieLength = Tuning.DEFAULT.cookieLength();
@@ -186,6 +187,7 @@ final class GlobalDraft {
                 new Tuning(
                         bufferSizeBytes,
                         maxRewriteBytes,
+                        boundsRewrites,
                         maxHeaders,
                         cookieLength,
                         logUriBytes,

@@ -19,7 +19,10 @@ final class TuneDirectives {
                 (line, global) -> global.bufferSizeBytes = line.size("a size", MAX_BUFFER_BYTES));
         registry.on(
                 "tune.maxrewrite",
-                (line, global) -> global.maxRewriteBytes = line.size("a size", MAX_BUFFER_BYTES));
+                (line, global) -> {
+                    global.maxRewriteBytes = line.size("a size", MAX_BUFFER_BYTES);
+                    global.boundsRewrites = true;
+                });
         registry.on(
                 "tune.http.maxhdr",
                 (line, global) ->
