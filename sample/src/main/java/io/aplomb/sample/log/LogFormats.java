@@ -39,7 +39,8 @@ public final class LogFormats {
                             + " %Tr %Ta %tsc %ac %fc %bc %sc %rc %sq %bq %CC %CS %hrl %hsl");
 
     /** Without any option, when a connection is accepted. */
-    public static final LogFormat CONNECT = new Connect(compile("%ci:%cp to %fi:%fp"));
+    public static final LogFormat CONNECT =
+            new Connect(compile("%ci:%cp to %fi:%fp"), compile("%ci:%cp"));
 
     /** When a connection fails before there is a stream, without {@code error-log-format}. */
     public static final LogFormat CONNECTION_ERROR = new ConnectionError(compile("%ci:%cp [%t]"));
@@ -55,8 +56,11 @@ public final class LogFormats {
         return Check.present(format, text);
     }
 
-    /** {@code Connect from 10.0.1.2:33312 to 10.0.3.31:8012 (www/HTTP)}. */
-    private record Connect(LogFormat addresses) implements LogFormat {
+    /**
+     * {@code Connect from 10.0.1.2:33312 to 10.0.3.31:8012 (www/HTTP)}, or {@code Connect to unix:1
+     * (www/HTTP)}.
+     */
+    private record Connect(LogFormat addresses, LogFormat socket) implements LogFormat {
         @Override
         public boolean awaitsEnd() {
             return false;
@@ -64,8 +68,9 @@ public final class LogFormats {
 
         @Override
         public void render(SampleContext context, StringBuilder out) {
-            out.append("Connect from ");
-            addresses.render(context, out);
+            boolean unix = context.clientConnection().source() == null;
+            out.append(unix ? "Connect to " : "Connect from ");
+            (unix ? socket : addresses).render(context, out);
             out.append(" (").append(context.frontend().name());
             out.append(context.frontend().isHttp() ? "/HTTP)" : "/TCP)");
         }
