@@ -117,6 +117,31 @@ class ShownFiguresTest {
     }
 
     @Test
+    void handshakes_twoOfThreeResumed_showAsTheirShare() throws Exception {
+        String config =
+                """
+                listen f
+                    bind 127.0.0.1:%1$d
+                    server s 127.0.0.1:%2$d ssl verify none force-tlsv12
+                frontend g
+                    mode http
+                    bind 127.0.0.1:%2$d ssl crt %3$s
+                    option httpclose
+                    http-request return
+                """
+                        .formatted(
+                                port, Ports.free(), ServerUnderTest.certificate("site-pkcs1.pem"));
+        try (ServerUnderTest running = ServerUnderTest.start(config)) {
+            for (int i = 0; i < 3; i++) {
+                assertThat(get("/")).startsWith("HTTP/1.1 200 ");
+            }
+
+            assertThat(running.server().command("show info"))
+                    .contains("SslFrontendSessionReuse_pct: 67\n");
+        }
+    }
+
+    @Test
     void softStop_showsAsStopping() throws Exception {
         try (ServerUnderTest running =
                 ServerUnderTest.start("listen f\n bind 127.0.0.1:%d\n".formatted(port))) {

@@ -31,6 +31,7 @@ public final class FrontendRuntime implements ProxyFacts {
     private final Rate sessionRate;
     private final Rate requestRate;
     private final Rate tlsKeyRate;
+    private final Rate tlsResumptionRate;
     private final Rate bytesOutRate;
     private final Rate compressorInRate;
     private final Rate compressorOutRate;
@@ -51,6 +52,7 @@ public final class FrontendRuntime implements ProxyFacts {
         this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
         this.requestRate = new Rate(() -> counters.total(Counter.REQUESTS), nowMs);
         this.tlsKeyRate = new Rate(() -> counters.total(Counter.TLS_SESSIONS), nowMs);
+        this.tlsResumptionRate = new Rate(() -> counters.total(Counter.TLS_RESUMPTIONS), nowMs);
         this.bytesOutRate = new Rate(() -> counters.total(Counter.BYTES_OUT), nowMs);
         this.compressorInRate = new Rate(() -> counters.total(Counter.COMPRESSOR_IN), nowMs);
         this.compressorOutRate = new Rate(() -> counters.total(Counter.COMPRESSOR_OUT), nowMs);
@@ -187,6 +189,10 @@ public final class FrontendRuntime implements ProxyFacts {
         return tlsKeyRate;
     }
 
+    public Rate tlsResumptionRates() {
+        return tlsResumptionRate;
+    }
+
     /** Octets sent to clients within about the last second, as far as they are booked. */
     public long bytesOutRate(long nowMs) {
         return bytesOutRate.perSecond(nowMs);
@@ -208,6 +214,7 @@ public final class FrontendRuntime implements ProxyFacts {
         sessionRate.tick(nowMs);
         requestRate.tick(nowMs);
         tlsKeyRate.tick(nowMs);
+        tlsResumptionRate.tick(nowMs);
         bytesOutRate.tick(nowMs);
         compressorInRate.tick(nowMs);
         compressorOutRate.tick(nowMs);
@@ -248,6 +255,7 @@ public final class FrontendRuntime implements ProxyFacts {
         sessionRate.continueFrom(previous.sessionRate);
         requestRate.continueFrom(previous.requestRate);
         tlsKeyRate.continueFrom(previous.tlsKeyRate);
+        tlsResumptionRate.continueFrom(previous.tlsResumptionRate);
         bytesOutRate.continueFrom(previous.bytesOutRate);
         compressorInRate.continueFrom(previous.compressorInRate);
         compressorOutRate.continueFrom(previous.compressorOutRate);

@@ -13,16 +13,24 @@ public final class Rate {
 
     private static final long PERIOD_MS = 1_000;
 
+    /** Long enough for a share of few events to mean something. */
+    private static final long SPAN_MS = 10_000;
+
     private final LongSupplier total;
     private long tickMs;
     private long totalAtTick;
     private long previousCount;
     private long maximum;
+    private Spans spans;
+
+    /** The counts at which the present span and the one before it began. */
+    private record Spans(long beganMs, long totalAtPresent, long totalAtFormer) {}
 
     public Rate(LongSupplier total, long nowMs) {
         this.total = total;
         this.tickMs = nowMs;
         this.totalAtTick = total.getAsLong();
+        this.spans = new Spans(nowMs, totalAtTick, totalAtTick);
     }
 
     /**
@@ -37,6 +45,14 @@ public final class Rate {
         totalAtTick = now;
         tickMs = nowMs;
         maximum = Math.max(maximum, previousCount);
+        if (nowMs - spans.beganMs >= SPAN_MS) {
+            spans = new Spans(nowMs, now, spans.totalAtPresent);
+        }
+    }
+
+    /** Events of the last ten to twenty seconds; rates that tick together agree on how many. */
+    public synchronized long lately() {
+        return total.getAsLong() - spans.totalAtFormer;
     }
 
     /** Events within about the last second. */
@@ -50,11 +66,17 @@ public final class Rate {
     /** Goes on where the rate of a predecessor stood, whose count this one's goes on from. */
     void continueFrom(Rate previous) {
         synchronized (previous) {
-            take(previous.tickMs, previous.totalAtTick, previous.previousCount, previous.maximum);
+            take(
+                    previous.tickMs,
+                    previous.totalAtTick,
+                    previous.previousCount,
+                    previous.maximum,
+                    previous.spans);
         }
     }
 
-    private synchronized void take(long ticked, long totalThen, long count, long most) {
+    private synchronized void take(long ticked, long totalThen, long count, long most, Spans then) {
+        spans = then;
         tickMs = ticked;
         totalAtTick = totalThen;
         previousCount = count;

@@ -201,11 +201,15 @@ public final class ProcessReading implements ProcessFigures {
         List<Rate> front = proxies.frontends().stream().map(FrontendRuntime::tlsKeyRates).toList();
         List<Rate> back = proxies.backends().stream().map(BackendRuntime::tlsKeyRates).toList();
         long full = front.stream().mapToLong(each -> each.perSecond(nowMs)).sum();
-        long all = load.tlsRate().rate(nowMs);
+        long resumed =
+                proxies.frontends().stream()
+                        .mapToLong(each -> each.tlsResumptionRates().lately())
+                        .sum();
+        long all = resumed + front.stream().mapToLong(Rate::lately).sum();
         info.put(InfoField.SSL_FRONTEND_KEY_RATE, Long.toString(full));
         info.put(
                 InfoField.SSL_FRONTEND_SESSION_REUSE_PCT,
-                Long.toString(full < all ? 100 - 100 * full / all : 0));
+                Long.toString(all == 0 ? 0 : Math.round(100.0 * resumed / all)));
         sum(info, InfoField.SSL_FRONTEND_MAX_KEY_RATE, front, Rate::maximum);
         sum(info, InfoField.SSL_BACKEND_KEY_RATE, back, each -> each.perSecond(nowMs));
         sum(info, InfoField.SSL_BACKEND_MAX_KEY_RATE, back, Rate::maximum);
