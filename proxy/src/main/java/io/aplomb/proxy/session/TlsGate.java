@@ -1,6 +1,7 @@
 package io.aplomb.proxy.session;
 
 import io.aplomb.proxy.tls.TlsFailure;
+import io.aplomb.proxy.tls.TlsSessionFacts;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,6 +13,15 @@ public final class TlsGate extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         // Passed on after the handshake.
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        TlsSessionFacts facts = TlsSessionFacts.of(ctx.channel());
+        if (facts != null) {
+            facts.handshakeGoesOn();
+        }
+        ctx.fireChannelReadComplete();
     }
 
     @Override

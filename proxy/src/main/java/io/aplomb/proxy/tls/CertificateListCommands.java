@@ -37,7 +37,7 @@ public final class CertificateListCommands {
                     .map(name -> name + "\n")
                     .collect(Collectors.joining());
         }
-        CertificateList list = files.lists().get(withoutSlash(names.getFirst()));
+        CertificateList list = files.lists().get(withoutSlashes(names.getFirst()));
         if (list == null) {
             return "didn't find the specified filename\n";
         }
@@ -61,7 +61,7 @@ public final class CertificateListCommands {
             return "'add ssl crtlist' expects a filename and a certificate name\n";
         }
         TlsFiles files = running.get().files();
-        String name = withoutSlash(rest.getFirst());
+        String name = withoutSlashes(rest.getFirst());
         CertificateList list = files.lists().get(name);
         if (list == null) {
             return CANNOT_EDIT + "crt-list '" + name + "' does not exist!\n";
@@ -123,7 +123,7 @@ public final class CertificateListCommands {
             return "'del ssl crtlist' expects a filename and a certificate name\n";
         }
         TlsFiles files = running.get().files();
-        String name = withoutSlash(rest.getFirst());
+        String name = withoutSlashes(rest.getFirst());
         CertificateList list = files.lists().get(name);
         if (list == null) {
             return CANNOT_DELETE + "crt-list '" + name + "' does not exist!\n";
@@ -181,9 +181,7 @@ public final class CertificateListCommands {
                 : "Entry '%s' deleted in crtlist '%s'!\n".formatted(entry.file(), list.name());
     }
 
-    private static String withoutSlash(String name) {
-        return name.length() > 1 && name.endsWith("/")
-                ? name.substring(0, name.length() - 1)
-                : name;
+    private static String withoutSlashes(String name) {
+        return name.replaceFirst("(?<=[^/])/+$", "");
     }
 }

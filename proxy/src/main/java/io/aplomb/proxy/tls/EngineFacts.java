@@ -79,9 +79,16 @@ final class EngineFacts {
 
     /** While the handshake goes on; OpenSSL tells it that early only with TLS 1.3. */
     static @Nullable String cipher(SSLEngine engine) {
-        return "TLSv1.3".equals(read(engine, SSL::getVersion))
-                ? read(engine, SSL::getCipherForSSL)
-                : null;
+        return isTls13(engine) ? read(engine, SSL::getCipherForSSL) : null;
+    }
+
+    /** While the handshake goes on, once the hellos have been exchanged. */
+    static boolean isTls13(SSLEngine engine) {
+        if (engine instanceof ReferenceCountedOpenSslEngine) {
+            return JdkParameters.TLS_1_3.equals(read(engine, SSL::getVersion));
+        }
+        SSLSession made = engine.getHandshakeSession();
+        return made != null && JdkParameters.TLS_1_3.equals(made.getProtocol());
     }
 
     /** The group of the key exchange, as HAProxy writes it. */

@@ -5,7 +5,6 @@ import io.aplomb.model.proxy.TlsServer.Negotiation;
 import io.netty.handler.ssl.OpenSsl;
 import java.security.GeneralSecurityException;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -92,13 +91,7 @@ record JdkParameters(
 
     private static List<String> groups(Negotiation wanted) {
         List<String> groups =
-                TlsParameters.split(wanted.curves()).stream()
-                        .map(
-                                name ->
-                                        name.toLowerCase(Locale.ROOT)
-                                                .replaceFirst(
-                                                        "^(?:p-|prime)([0-9]+)(?:v1)?$",
-                                                        "secp$1r1"))
+                TlsParameters.standardCurves(wanted).stream()
                         .filter(name -> name.matches("x25519|x448|secp(256|384|521)r1"))
                         .distinct()
                         .toList();

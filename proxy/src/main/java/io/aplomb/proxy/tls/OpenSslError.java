@@ -24,6 +24,7 @@ enum OpenSslError {
     WRONG_VERSION_NUMBER(267),
     DECRYPTION_FAILED_OR_BAD_RECORD_MAC(281),
     INAPPROPRIATE_FALLBACK(373),
+    WRONG_CURVE(378),
     SSLV3_ALERT_HANDSHAKE_FAILURE(1040),
     SSLV3_ALERT_BAD_CERTIFICATE(1042),
     SSLV3_ALERT_UNSUPPORTED_CERTIFICATE(1043),
@@ -50,8 +51,9 @@ enum OpenSslError {
 
     /** Empty when the engine found nothing wrong, as when the peer just left. */
     static Optional<OpenSslError> of(@Nullable Throwable failed) {
-        if (RejectedCertificate.behind(failed).isPresent()) {
-            return Optional.of(CERTIFICATE_VERIFY_FAILED);
+        Optional<RejectedCertificate> rejected = RejectedCertificate.behind(failed);
+        if (rejected.isPresent()) {
+            return rejected.map(RejectedCertificate::reason);
         }
         return TlsFailure.causes(failed)
                 .filter(SSLException.class::isInstance)

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +29,24 @@ final class PeerTrust extends X509ExtendedTrustManager {
     private final @Nullable String verifyHost;
     private final int maxDepth;
 
+    /** On which a client's key may lie before TLS 1.3; empty for any. */
+    private final List<String> curves;
+
     private PeerTrust(
-            Trust trust, ClientVerification clients, @Nullable String verifyHost, int maxDepth) {
+            Trust trust,
+            ClientVerification clients,
+            @Nullable String verifyHost,
+            int maxDepth,
+            List<String> curves) {
+        this.curves = curves;
         this.maxDepth = maxDepth;
         this.trust = trust;
         this.clients = clients;
         this.verifyHost = verifyHost;
     }
 
-    static PeerTrust inClients(Trust trust, ClientVerification clients) {
-        return new PeerTrust(trust, clients, null, clients.maxDepth());
+    static PeerTrust inClients(Trust trust, ClientVerification clients, List<String> curves) {
+        return new PeerTrust(trust, clients, null, clients.maxDepth(), curves);
     }
 
     static TrustManager inServers(TlsClient settings, TlsFiles files)
@@ -47,7 +56,8 @@ final class PeerTrust extends X509ExtendedTrustManager {
                         files.trust(settings),
                         ClientVerification.NONE,
                         settings.verifyHost(),
-                        settings.maxDepth())
+                        settings.maxDepth(),
+                        List.of())
                 : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
     }
 
@@ -98,6 +108,16 @@ final class PeerTrust extends X509ExtendedTrustManager {
                         .withAlert();
             }
         }
+        if (engine != null && isOnForeignCurve(chain[0]) && !EngineFacts.isTls13(engine)) {
+            throw RejectedCertificate.wrongCurve(found);
+        }
+    }
+
+    /** OpenSSL holds certificates to {@code curves}, BoringSSL only the key exchange. */
+    private boolean isOnForeignCurve(X509Certificate certificate) {
+        return !curves.isEmpty()
+                && certificate.getPublicKey() instanceof ECKey key
+                && !curves.contains("secp" + key.getParams().getOrder().bitLength() + "r1");
     }
 
     @Override

@@ -12,6 +12,7 @@ final class RejectedCertificate extends CertificateException {
     private static final long serialVersionUID = 1L;
 
     private final TlsFailure failure;
+    private final OpenSslError reason;
     private final transient Verification verification;
     private final @Nullable String cipher;
 
@@ -23,10 +24,29 @@ final class RejectedCertificate extends CertificateException {
             TlsFailure failure,
             Verification verification,
             @Nullable SSLEngine engine) {
+        this(message, failure, OpenSslError.CERTIFICATE_VERIFY_FAILED, verification, engine);
+    }
+
+    private RejectedCertificate(
+            String message,
+            TlsFailure failure,
+            OpenSslError reason,
+            Verification verification,
+            @Nullable SSLEngine engine) {
         super(message);
+        this.reason = reason;
         this.failure = failure;
         this.verification = verification;
         this.cipher = engine == null ? null : EngineFacts.cipher(engine);
+    }
+
+    static RejectedCertificate wrongCurve(Verification verification) {
+        return new RejectedCertificate(
+                "the key is on none of the curves",
+                TlsFailure.HANDSHAKE,
+                OpenSslError.WRONG_CURVE,
+                verification,
+                null);
     }
 
     /** In the form from which BoringSSL learns which alert to send. */
@@ -48,6 +68,10 @@ final class RejectedCertificate extends CertificateException {
 
     TlsFailure failure() {
         return failure;
+    }
+
+    OpenSslError reason() {
+        return reason;
     }
 
     Verification verification() {

@@ -51,7 +51,11 @@ final class Site {
         this.tuning = tuning;
         this.ticketKeys = ticketKeys;
         this.versions = TlsParameters.versions(negotiation.minVersion(), negotiation.maxVersion());
-        this.trust = PeerTrust.inClients(plan.trust(), plan.settings().clients());
+        this.trust =
+                PeerTrust.inClients(
+                        plan.trust(),
+                        plan.settings().clients(),
+                        TlsParameters.standardCurves(negotiation));
         this.staple = plan.identity().stapling().response();
         this.keyLog = tuning.keyLog() ? new KeyLog() : null;
         this.context = ContextFactory.server(plan, trust, tuning, keyLog);

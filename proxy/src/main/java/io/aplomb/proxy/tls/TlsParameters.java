@@ -6,6 +6,7 @@ import io.netty.handler.ssl.OpenSslContextOption;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,14 @@ final class TlsParameters {
     private static final String DEFAULT_CIPHERS =
             "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES:"
                     + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES:!PSK";
+
+    /**
+     * Chooses none, but leaves all in OpenSSL's order for the words that follow and stand for
+     * several: ciphers that are taken out with a minus keep their places.
+     */
+    private static final String OPENSSL_ORDER =
+            "ECDHE+AESGCM+AES256:ECDHE+CHACHA20:ECDHE+AESGCM:ECDHE+AES256:ECDHE+AES:"
+                    + "kRSA+AESGCM+AES256:kRSA+AESGCM:kRSA+AES256:ALL:-ALL:";
 
     /** Groups of OpenSSL that lists often have beside others, and BoringSSL has not. */
     private static final Pattern FOREIGN_GROUP = Pattern.compile("(?i)x448|ffdhe.*|brainpool.*");
@@ -69,7 +78,11 @@ final class TlsParameters {
     static String cipherString(@Nullable String ciphers) {
         String known =
                 ciphers == null ? "" : ciphers.replaceAll(":?(@SECLEVEL=[0-9]|PROFILE=SYSTEM)", "");
-        return known.isEmpty() ? DEFAULT_CIPHERS : known;
+        if (known.isEmpty()) {
+            return DEFAULT_CIPHERS;
+        }
+        // BoringSSL knows DEFAULT only as the first word, and no minus beside its groups.
+        return known.contains("[") ? known : OPENSSL_ORDER + known.replaceFirst("^DEFAULT", "ALL");
     }
 
     /** In TLS 1.3, as OpenSSL does unless told otherwise. */
@@ -87,6 +100,14 @@ final class TlsParameters {
     private static int index(String version, int fallback) {
         int index = VERSIONS.indexOf(version.equals("TLSv1.0") ? "TLSv1" : version);
         return index < 0 ? fallback : index;
+    }
+
+    /** Those of {@code curves}, by the names of RFC 8446 section 4.2.7. */
+    static List<String> standardCurves(TlsServer.Negotiation wanted) {
+        return split(wanted.curves()).stream()
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .map(name -> name.replaceFirst("^(?:p-|prime)([0-9]+)(?:v1)?$", "secp$1r1"))
+                .toList();
     }
 
     static List<String> split(@Nullable String names) {

@@ -37,6 +37,7 @@ public final class TlsSessionFacts implements TlsFacts {
     private @Nullable ClientOffer offer;
     private boolean askedCache;
     private String attemptedVersion = TlsParameters.VERSIONS.getLast();
+    private @Nullable String attemptedCipher;
     private @Nullable Map<String, String> secrets;
     private @Nullable Throwable refusal;
     private @Nullable Verification verification;
@@ -92,6 +93,13 @@ public final class TlsSessionFacts implements TlsFacts {
         refusal = why;
     }
 
+    /** Notes the suite that a client was answered with: a failure takes the engine with it. */
+    public void handshakeGoesOn() {
+        if (attemptedCipher == null && handler != null && !handler.handshakeFuture().isDone()) {
+            attemptedCipher = EngineFacts.cipher(handler.engine());
+        }
+    }
+
     /** The connection has failed after its handshake; returns whether TLS is why. */
     public boolean failedLater(Throwable why) {
         if (OpenSslError.of(why).isPresent()) {
@@ -121,6 +129,7 @@ public final class TlsSessionFacts implements TlsFacts {
                 .addListener(
                         done -> {
                             if (done.isSuccess()) {
+                                attemptedCipher = null;
                                 resumed = EngineFacts.resumed(shaking.engine());
                                 curve = EngineFacts.curve(shaking.engine());
                                 npn = EngineFacts.npn(shaking.engine());
@@ -130,7 +139,12 @@ public final class TlsSessionFacts implements TlsFacts {
 
     @Override
     public @Nullable String serverName() {
-        return serverName;
+        // In TLS 1.3, OpenSSL looks for a suite before it keeps the name.
+        boolean unread =
+                !handshakeDone()
+                        && attemptedVersion.equals(JdkParameters.TLS_1_3)
+                        && error() == OpenSslError.NO_SHARED_CIPHER.code();
+        return unread ? null : serverName;
     }
 
     @Override
@@ -144,6 +158,7 @@ public final class TlsSessionFacts implements TlsFacts {
                 .map(SSLSession::getCipherSuite)
                 .map(CipherNames::openSsl)
                 .or(() -> rejection().map(RejectedCertificate::cipher))
+                .or(() -> Optional.ofNullable(attemptedCipher))
                 .orElse(NO_CIPHER);
     }
 

@@ -46,7 +46,8 @@ class ChainVerifierTest {
                                 false,
                                 List.of(),
                                 List.of(),
-                                1));
+                                1),
+                        List.of());
         assertThat(trust.ofClient(List.of(upper.issue("leaf", 1).certificate())).faults())
                 .isEmpty();
         assertThat(
