@@ -16,8 +16,6 @@ class ClientsInTurnTest {
     private final int bank = Ports.free();
     private final String config =
             """
-            global
-            nbthread 1
             listen shop
             bind 127.0.0.1:%d accept-proxy
             stick-table type ip size 10 store conn_cur,http_req_cnt
@@ -40,7 +38,7 @@ class ClientsInTurnTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void requests_ofSeveralKeptConnections_haveTheirOwnFacts(boolean http2) throws Exception {
-        try (var _ = ServerUnderTest.start(config);
+        try (var _ = ServerUnderTest.onOneLoop(config);
                 var one = client(shop, http2, "192.0.2.1");
                 var two = client(shop, http2, "192.0.2.2");
                 var three = client(bank, http2, "192.0.2.3")) {
@@ -54,7 +52,7 @@ class ClientsInTurnTest {
 
     @Test
     void connection_thatEndsWhileIdle_leavesItsOwnCountersOnly() throws Exception {
-        try (var proxy = ServerUnderTest.start(config);
+        try (var proxy = ServerUnderTest.onOneLoop(config);
                 var stays = client(shop, false, "192.0.2.2")) {
             try (var leaves = client(shop, false, "192.0.2.1")) {
                 assertThat(leaves.ask()).endsWith(inShop("192.0.2.1", 1));

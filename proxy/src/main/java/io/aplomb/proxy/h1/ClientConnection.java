@@ -435,7 +435,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private boolean speaksHttp2() {
-        return http2 != Multiplexing.NEVER && Http2Signs.isAgreed(entrance, loan.session().client());
+        return http2 != Multiplexing.NEVER
+                && Http2Signs.isAgreed(entrance, loan.session().client());
     }
 
     private void giveUpToHttp2() {
