@@ -19,6 +19,12 @@ abstract class ServerMultiplexer extends Multiplexer {
     private boolean leaving;
     private boolean offersUpgrades;
 
+    /**
+     * A stream that was never opened has been reset, so it takes no other. It idles all the same: a
+     * close while the server still greets would reset the connection.
+     */
+    private boolean spoilt;
+
     ServerMultiplexer(
             GlobalSettings.Http2 tuning,
             HeadLimits limits,
@@ -29,11 +35,12 @@ abstract class ServerMultiplexer extends Multiplexer {
     /** The server's first SETTINGS have come: streams may be opened. */
     abstract void onReady();
 
-    /** The last channel was closed, and others may be opened. */
+    /** The last channel was closed, and the connection stays. */
     void onIdle() {}
 
     final boolean hasRoom() {
         return !leaving
+                && !spoilt
                 && !isClosing()
                 && context().channel().isActive()
                 && channels < Math.min(grantedStreams, maxStreams());
@@ -57,7 +64,7 @@ abstract class ServerMultiplexer extends Multiplexer {
         if (channels == 1) {
             // HAProxy's way. A reset of an idle stream costs the connection, so not where others
             // use it.
-            leaving = true;
+            spoilt = true;
             stream.reset(Http2Error.INTERNAL_ERROR);
         } else {
             stream.abort();

@@ -299,6 +299,9 @@ public final class ServerStreams {
         @Override
         void onIdle() {
             if (keeper != null) {
+                if (!hasRoom()) {
+                    leave();
+                }
                 return;
             }
             Server config = target.server.config();

@@ -197,8 +197,10 @@ class ServerStreamsTest {
                         proxy.connect("f")
                                 .send(
                                         "GET / HTTP/1.1\r\nHost: h\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n")) {
-            assertThat(greeted(origin, "").readToEnd()).doesNotContain("CONNECT");
+            Wire server = greeted(origin, "");
             client.expect("HTTP/1.1 502");
+            server.send(Frames.frame(Frames.PING, 0, 0, "farewell"));
+            assertThat(server.readUntil("farewell")).doesNotContain("CONNECT");
         }
     }
 
