@@ -35,7 +35,8 @@ public final class Authority {
         }
         String authority = head.authority();
         int colon = authority.lastIndexOf(':');
-        if (colon <= 0) {
+        // Without a host, some servers would take the first segment of a path for one.
+        if (colon < 0 || (colon == 0 && head.start.pathAndQueryLength() > 0)) {
             return;
         }
         String scheme = scheme(head).toLowerCase(Locale.ROOT);
