@@ -747,7 +747,10 @@ final class Exchange implements Dispatch.Owner {
 
     private void timeIsOver() {
         switch (state) {
-            case WAITING_FOR_BODY -> answer(ErrorKind.BODY_WAIT_TIMEOUT);
+            case WAITING_FOR_BODY -> {
+                stream.timers().forgetRequest();
+                answer(ErrorKind.BODY_WAIT_TIMEOUT);
+            }
             case TARPIT -> {
                 Verdict verdict = Check.present(tarpitted, "tarpitted verdict");
                 tarpitted = null;

@@ -60,6 +60,21 @@ public final class StreamCaptures implements Captures {
         lineOffset = head.targetOffset() - head.method().length() - 1;
         int end = head.targetOffset() + head.targetLength() + VERSION_LENGTH;
         lineLength = Math.min(maxLength, end - lineOffset);
+        if (!isSpacedOnce(head)) {
+            normalized(head, maxLength);
+        }
+    }
+
+    /** Whether a method and a version stand one space away from the target. */
+    private static boolean isSpacedOnce(HttpHead head) {
+        byte[] bytes = head.array();
+        int from = head.targetOffset();
+        int end = from + head.targetLength();
+        return from >= 2
+                && end + 1 < bytes.length
+                && bytes[from - 2] != ' '
+                && bytes[end] == ' '
+                && bytes[end + 1] != ' ';
     }
 
     /** The line is not the received one any more. */

@@ -51,6 +51,11 @@ public final class StreamTimers {
         requestNs = nowNs;
     }
 
+    /** The body that rules have waited for did not come. */
+    public void forgetRequest() {
+        requestNs = UNSET;
+    }
+
     /** The stream has left the queues, or never had to wait. A retry moves it. */
     public void queueDone(long nowNs) {
         queueNs = nowNs;
