@@ -133,6 +133,29 @@ public final class BodyReader {
         return count;
     }
 
+    /**
+     * How many of the next bytes need not be looked at: none of chunks, and never the last one, by
+     * which {@link #scan} finds the end.
+     */
+    public long opaqueBytes() {
+        return switch (kind) {
+            case NONE, CHUNKED -> 0;
+            case LENGTH -> Math.max(0, remaining - 1);
+            case UNTIL_CLOSE, TUNNEL -> Long.MAX_VALUE;
+        };
+    }
+
+    /** So many of the {@link #opaqueBytes} have gone another way. */
+    public void skip(int count) {
+        if (count > opaqueBytes()) {
+            throw new IllegalArgumentException(count + " bytes of " + opaqueBytes());
+        }
+        taken += count;
+        if (kind == BodyKind.LENGTH) {
+            remaining -= count;
+        }
+    }
+
     private int plain(ByteBuf in) {
         int available = in.readableBytes();
         return switch (kind) {

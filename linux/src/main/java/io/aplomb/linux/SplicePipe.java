@@ -47,8 +47,8 @@ public final class SplicePipe implements AutoCloseable {
     }
 
     /** Takes what a socket has received; returns the bytes, 0 for none yet or none any more. */
-    public int fill(int socket) throws SystemCallException {
-        int moved = splice(socket, ends.writeFd(), ALL_BYTES);
+    public int fill(int socket, long mostBytes) throws SystemCallException {
+        int moved = splice(socket, ends.writeFd(), Math.min(mostBytes, ALL_BYTES));
         heldBytes += moved;
         return moved;
     }

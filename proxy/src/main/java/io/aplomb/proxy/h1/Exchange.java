@@ -553,6 +553,9 @@ final class Exchange implements Dispatch.Owner {
         download.begin();
         sendHead(connection);
         if (upload.hasBody()) {
+            if (upload.isBulk()) {
+                SplicedBody.ofRequest(this, stream);
+            }
             upload.replay(connection);
             pumpUpload();
         } else {

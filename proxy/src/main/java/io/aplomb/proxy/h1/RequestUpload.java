@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Passes the body of a request from its client on to the server. While the request may have to be
  * sent once more, what was sent is kept, up to one buffer.
  */
-final class RequestUpload {
+final class RequestUpload implements SplicedBody.Source {
 
     private final int replayLimitBytes;
     private final BodyReader body = new BodyReader();
@@ -203,6 +203,21 @@ final class RequestUpload {
             client.resumeReading();
         }
         return true;
+    }
+
+    /** Whether enough is to come for splicing to be worth it. */
+    boolean isBulk() {
+        return body.opaqueBytes() > replayLimitBytes;
+    }
+
+    @Override
+    public long opaqueBytes() {
+        return recording || !copies.isEmpty() ? 0 : body.opaqueBytes();
+    }
+
+    @Override
+    public void skip(int bytes) {
+        body.skip(bytes);
     }
 
     private void record(ByteBuf piece) {

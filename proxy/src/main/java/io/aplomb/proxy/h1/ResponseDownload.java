@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads the response of a server and passes it on to the client, as fast as the client takes it.
  */
-final class ResponseDownload {
+final class ResponseDownload implements SplicedBody.Source {
 
     /** Up to this much of a body is copied behind its head, which makes one write of two. */
     private static final int COPY_LIMIT_BYTES = 4096;
@@ -473,7 +473,9 @@ final class ResponseDownload {
         int extra = Math.min(in.readableBytes(), COPY_LIMIT_BYTES);
         ByteBuf out = exchange.session().loop().sendBuffer(head.encodedBytes() + extra);
         head.encodeTo(out);
-
+        if (body.opaqueBytes() > in.readableBytes() && kind != BodyKind.TUNNEL) {
+            SplicedBody.ofResponse(this, exchange, stream);
+        }
         pumpBody(server, in, out);
         if (kind == BodyKind.TUNNEL && !over) {
             exchange.becomeTunnel();
@@ -573,11 +575,27 @@ final class ResponseDownload {
     /** Counts what was consumed from that index on, and shows it to the caches that store it. */
     private void record(ByteBuf in, int from) {
         countBody(0);
-        CacheTransaction cache = stream.ruleState().cache();
-        BodyRecorder recorder = cache == null ? null : cache.recorder();
+        BodyRecorder recorder = recorder();
         if (recorder != null) {
             recorder.consumed(in, from);
         }
+    }
+
+    private @Nullable BodyRecorder recorder() {
+        CacheTransaction cache = stream.ruleState().cache();
+        return cache == null ? null : cache.recorder();
+    }
+
+    @Override
+    public long opaqueBytes() {
+        return over || compressing || discarding || recorder() != null ? 0 : body.opaqueBytes();
+    }
+
+    @Override
+    public void skip(int bytes) {
+        body.skip(bytes);
+        countBody(0);
+        stream.figures().written(bytes);
     }
 
     private void bodyPassed(ServerConnection server, ByteBuf in, int from) {

@@ -55,7 +55,7 @@ final class Registrations {
         return new Entry(events.register(new Events(channel)), channel);
     }
 
-    /** Offers the input of a registered descriptor to a splicer, until it is closed. */
+    /** Offers the input of a registered descriptor to a splicer, until either is over. */
     void divert(int descriptor, Splicer splicer) {
         splicers.put(descriptor, splicer);
     }
@@ -150,6 +150,10 @@ final class Registrations {
 
         private void deliver(IoRegistration registration, IoEvent event) {
             Splicer splicer = splicers.isEmpty() ? null : splicers.get(fd().intValue());
+            if (splicer != null && splicer.isOver()) {
+                splicers.remove(fd().intValue());
+                splicer = null;
+            }
             if (splicer == null) {
                 channel.handle(registration, event);
                 return;

@@ -26,6 +26,16 @@ public final class Splicer {
 
         /** Bytes were forwarded; 0 when the receiver is not writable, and reading has to pause. */
         void spliced(int bytes);
+
+        /** How many of the next bytes may pass so; asked after {@link #maySplice}. */
+        default long mostBytes() {
+            return Long.MAX_VALUE;
+        }
+
+        /** Whether it will never splice again, though the connection may go on. */
+        default boolean isOver() {
+            return false;
+        }
     }
 
     private final Pipes.Pool pool;
@@ -40,7 +50,7 @@ public final class Splicer {
         this.owner = owner;
     }
 
-    /** Splices until {@code from} closes, if both are TCP sockets. */
+    /** Splices until {@code from} closes or the owner is over, if both are TCP sockets. */
     public static void start(Loop loop, Channel from, Channel to, Owner owner) {
         if (isTcp(from) && isTcp(to)) {
             loop.round()
@@ -60,6 +70,10 @@ public final class Splicer {
         return Objects.equals(channel.pipeline().first(), channel.pipeline().last());
     }
 
+    boolean isOver() {
+        return owner.isOver();
+    }
+
     /** The socket is readable; returns whether that is dealt with. */
     boolean forward() {
         if (!isBare(from) || !isBare(to) || !owner.maySplice()) {
@@ -75,7 +89,7 @@ public final class Splicer {
         }
         int bytes;
         try {
-            bytes = pipe.fill(Addresses.descriptorOf(from));
+            bytes = pipe.fill(Addresses.descriptorOf(from), owner.mostBytes());
         } catch (SystemCallException broken) {
             // A socket tells its error once: a read after this would take it for an orderly end.
             pool.giveBack(pipe);

@@ -7,7 +7,6 @@ import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.stream.Stream;
 import io.netty.channel.Channel;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,7 +16,7 @@ import java.util.function.BooleanSupplier;
 public final class SplicedDirection implements Splicer.Owner {
 
     /** Less at a time is cheaper to copy. */
-    private static final int BULK_BYTES = 8_192;
+    public static final int BULK_BYTES = 8_192;
 
     private final Splice direction;
     private final Stream stream;
@@ -55,13 +54,21 @@ public final class SplicedDirection implements Splicer.Owner {
 
     /** Begins to splice, if the frontend or the backend asks for it. */
     public void start(Entrance entrance, Channel from, Channel to) {
-        ServerRuntime server = stream.serverRuntime();
-        Set<Splice> front = entrance.listener().bind().options().socket().splice();
-        Set<Splice> back = server == null ? Set.of() : server.config().connect().socket().splice();
-        always = front.contains(direction) || back.contains(direction);
-        if (always || front.contains(Splice.AUTO) || back.contains(Splice.AUTO)) {
+        always = isWritten(direction, entrance, stream);
+        if (isAsked(direction, entrance, stream)) {
             Splicer.start(entrance.session().loop(), from, to, this);
         }
+    }
+
+    /** Whether the frontend or the backend wants that direction spliced, always or for bulk. */
+    public static boolean isAsked(Splice direction, Entrance entrance, Stream stream) {
+        return isWritten(direction, entrance, stream) || isWritten(Splice.AUTO, entrance, stream);
+    }
+
+    private static boolean isWritten(Splice option, Entrance entrance, Stream stream) {
+        ServerRuntime server = stream.serverRuntime();
+        return entrance.listener().bind().options().socket().splice().contains(option)
+                || (server != null && server.config().connect().socket().splice().contains(option));
     }
 
     @Override
@@ -84,14 +91,16 @@ public final class SplicedDirection implements Splicer.Owner {
         } else {
             stream.figures().addToClient(bytes);
         }
-        BackendRuntime backend = stream.backendRuntime();
-        if (backend != null && backend.isHttp()) {
-            countTunnel(backend, bytes);
-        }
+        countHttp(direction, stream, bytes);
         progress.run();
     }
 
-    private void countTunnel(BackendRuntime backend, int bytes) {
+    /** Counts spliced bytes among the figures of HTTP/1, unless they are of TCP mode. */
+    public static void countHttp(Splice direction, Stream stream, int bytes) {
+        BackendRuntime backend = stream.backendRuntime();
+        if (backend == null || !backend.isHttp()) {
+            return;
+        }
         boolean up = direction == Splice.REQUEST;
         int loop = stream.world().loop();
         stream.frontendRuntime()

@@ -10,6 +10,7 @@ import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -170,6 +171,72 @@ class SpliceTest {
                 Wire client = proxy.connect("f")) {
             greeted(client).reset();
             assertThat(proxy.nextLog()).isEqualTo("-1 SD-- 0 b/s");
+        }
+    }
+
+    private static void sendBody(Wire from, String head, String after, Wire to) {
+        Thread.startVirtualThread(() -> from.send(head).send(BULK).send(after));
+        to.readHead();
+        assertThat(Arrays.mismatch(to.readBytes(BULK.length), BULK)).isEqualTo(-1);
+    }
+
+    @Test
+    void bodies_withALength_areSplicedToTheirEndAndNoFurther() throws Exception {
+        String length = "content-length: " + BULK.length + "\r\n\r\n";
+        try (RunningProxy proxy =
+                        proxy(
+                                "nbthread 1",
+                                "mode http\noption splice-request\nhttp-request deny if METH_GET",
+                                "mode http\noption splice-response\nhttp-reuse always");
+                Wire first = proxy.connect("f");
+                Wire second = proxy.connect("f")) {
+            first.send("PUT / HTTP/1.1\r\n" + length);
+            Wire server = origin.accept();
+            for (Wire client : List.of(first, second)) {
+                String head = client.equals(first) ? "" : "PUT / HTTP/1.1\r\n" + length;
+                sendBody(client, head, "GET / HTTP/1.1\r\n\r\n", server);
+                sendBody(server, "HTTP/1.1 200 OK\r\n" + length, "", client);
+                assertThat(client.readMessage()).startsWith("HTTP/1.1 403");
+                assertThat(proxy.nextLog()).startsWith("200 ----");
+                assertThat(proxy.nextLog()).startsWith("403 PR--");
+            }
+            Counters front = proxy.frontend("f").counters();
+            assertThat(front.sum(Counter.H1_SPLICED_IN)).isPositive();
+            assertThat(front.sum(Counter.H1_SPLICED_OUT)).isPositive();
+            assertThat(front.total(Counter.BYTES_IN) / BULK.length).isEqualTo(2);
+            assertThat(front.total(Counter.BYTES_OUT) / BULK.length).isEqualTo(2);
+            awaitUsed(proxy, 0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"x: y, 200 ----", "content-length: 9999999, 200 SD--"})
+    void body_endedByTheServer_arrivesWholeAndIsJudgedByItsLength(String field, String logged) {
+        try (RunningProxy proxy = proxy("", "mode http\noption splice-auto", "mode http");
+                Wire client = proxy.connect("f").send("GET / HTTP/1.1\r\n\r\n")) {
+            Wire server = origin.accept();
+            server.readHead();
+            sendBody(server, "HTTP/1.1 200 OK\r\n" + field + "\r\n\r\n", "", client);
+            server.finishSending();
+            client.expectEnd();
+            assertThat(proxy.nextLog()).startsWith(logged);
+            assertThat(pipes(proxy).splicedBytes()).isPositive();
+        }
+    }
+
+    @Test
+    void body_thatIsCompressed_isCopied() {
+        String front = "mode http\noption splice-response\ncompression algo identity";
+        try (RunningProxy proxy = proxy("", front, "mode http");
+                Wire client =
+                        proxy.connect("f").send("GET / HTTP/1.1\r\nconnection: close\r\n\r\n")) {
+            Wire server = origin.accept();
+            server.readHead();
+            server.send("HTTP/1.1 200 OK\r\ncontent-length: 20000\r\n\r\n");
+            client.readHead();
+            server.send("a".repeat(20_000));
+            assertThat(client.readToEnd()).endsWith("a\r\n0\r\n\r\n");
+            assertThat(pipes(proxy).splicedBytes()).isZero();
         }
     }
 
