@@ -12,7 +12,10 @@ import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.sample.Octets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses of lines, as far as they can be listened on or connected to. */
@@ -21,11 +24,40 @@ final class Addresses {
     /** Sockets one {@code bind} line may open by a port range. */
     private static final int MAX_RANGE_PORTS = 4_096;
 
+    private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
+
     private Addresses() {}
+
+    static Address parse(Line line, Word word, Set<AddressParser.Rule> rules) throws Refusal {
+        return line.value(expanded(line, word), text -> AddressParser.parse(text, rules));
+    }
+
+    /** In an address, variables need no double quotes: manual, section 4.2, "bind" and "server". */
+    private static Word expanded(Line line, Word word) {
+        Map<String, String> environment = line.environment();
+        if (environment == null) {
+            return word;
+        }
+        StringBuilder text = new StringBuilder();
+        Matcher variable = VARIABLE.matcher(word.text());
+        while (variable.find()) {
+            String name = variable.group(variable.group(1) == null ? 2 : 1);
+            if (!environment.containsKey(name)) {
+                line.advice(
+                        word,
+                        "the variable '%s' is not set: the address goes without".formatted(name),
+                        "set it, or give a default: \"${%s-VALUE}\"".formatted(name));
+            }
+            String value = Octets.encodeUtf8(environment.getOrDefault(name, ""));
+            variable.appendReplacement(text, Matcher.quoteReplacement(value));
+        }
+        return new Word(
+                variable.appendTail(text).toString(), word.quoted(), word.position(), word.width());
+    }
 
     /** An address to connect to, for checks, agents and sources. */
     static EndpointSpec plain(Line line, Word word) throws Refusal {
-        Address address = line.value(word, text -> AddressParser.parse(text, AddressParser.PLAIN));
+        Address address = parse(line, word, AddressParser.PLAIN);
         return usable(line, word, address).endpoint();
     }
 
@@ -42,19 +74,19 @@ final class Addresses {
 
     /** A peer's address. */
     static EndpointSpec peer(Line line, Word word) throws Refusal {
-        Address address = line.value(word, text -> AddressParser.parse(text, AddressParser.PEER));
+        Address address = parse(line, word, AddressParser.PEER);
         return usable(line, word, address).endpoint();
     }
 
     /** The address of a {@code log} line. */
     static Address log(Line line, Word word) throws Refusal {
-        Address address = line.value(word, text -> AddressParser.parse(text, AddressParser.LOG));
+        Address address = parse(line, word, AddressParser.LOG);
         return usable(line, word, address);
     }
 
     /** The address of a {@code server} line, where the port may be missing or relative. */
     static Address server(Line line, Word word) throws Refusal {
-        Address address = line.value(word, text -> AddressParser.parse(text, AddressParser.SERVER));
+        Address address = parse(line, word, AddressParser.SERVER);
         return usable(line, word, address);
     }
 
@@ -68,7 +100,8 @@ final class Addresses {
             Line line, Word word, Set<AddressParser.Rule> rules, @Nullable String unixPrefix)
             throws Refusal {
         List<EndpointSpec> endpoints = new ArrayList<>();
-        List<Address> addresses = line.value(word, text -> AddressParser.parseList(text, rules));
+        List<Address> addresses =
+                line.value(expanded(line, word), text -> AddressParser.parseList(text, rules));
         for (Address address : addresses) {
             EndpointSpec endpoint = usable(line, word, address).endpoint();
             if (endpoint instanceof EndpointSpec.Unix(String path) && unixPrefix != null) {

@@ -48,6 +48,12 @@ final class Compiler {
         this.directives = new Directives(load);
     }
 
+    /** Lets addresses name these variables. */
+    Compiler in(Map<String, String> environment) {
+        load.global().environment = environment;
+        return this;
+    }
+
     @Nullable ProxyConfig compile(ConfigTree tree) {
         ConfigTree effective = KeywordCheck.check(tree, KeywordTable.standard(), diagnostics);
         return compileEffective(effective);
@@ -128,7 +134,8 @@ final class Compiler {
         if (words.isEmpty() || !section.kind().hasFrontend()) {
             return;
         }
-        Line line = new Line(words, Statement.Modifier.NONE, diagnostics);
+        Line line =
+                new Line(words, Statement.Modifier.NONE, diagnostics).in(load.global().environment);
         try {
             directives.frontend().inlineBind(line, draft);
         } catch (Refusal refusal) {

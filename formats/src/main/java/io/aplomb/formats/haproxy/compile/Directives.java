@@ -117,7 +117,7 @@ final class Directives {
 
     /** Reads one line; what is wrong with it goes to the diagnostics. */
     <D> void read(Section section, Statement statement, Registry<D> registry, D draft) {
-        Line line = new Line(statement, load.diagnostics());
+        Line line = new Line(statement, load.diagnostics()).in(load.global().environment);
         try {
             Handler<D> handler = registry.handlerOf(line);
             if (handler == null) {

@@ -47,6 +47,10 @@ final class GlobalDraft {
     @Nullable String node;
     @Nullable String description;
     @Nullable String localPeer;
+
+    /** As {@code setenv} and its kin have left it; null for a text of another language. */
+    @Nullable Map<String, String> environment;
+
     final LimitsDraft limits = new LimitsDraft();
 
     final List<LogTarget> logTargets = new ArrayList<>();

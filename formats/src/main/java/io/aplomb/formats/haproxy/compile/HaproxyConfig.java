@@ -42,7 +42,8 @@ public final class HaproxyConfig {
                         options.showsDiagLines(),
                         options.peerGiven());
         ConfigTree tree = ConfigReader.read(sources, reading, diagnostics);
-        @Nullable ProxyConfig config = new Compiler(files, options, diagnostics).compile(tree);
+        @Nullable ProxyConfig config =
+                new Compiler(files, options, diagnostics).in(tree.environment()).compile(tree);
         List<String> names = sources.stream().map(ConfigSource::name).toList();
         return new LoadResult(
                 diagnostics.hasErrors() ? null : config, inFileOrder(diagnostics.all(), names));

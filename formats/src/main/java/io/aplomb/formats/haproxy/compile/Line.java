@@ -14,9 +14,11 @@ import io.aplomb.formats.text.Word;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The words of one line, taken from left to right, and the way to complain about any of them. For
@@ -33,6 +35,7 @@ final class Line {
     private final List<Word> words;
     private final Modifier modifier;
     private final Diagnostics diagnostics;
+    private @Nullable Map<String, String> environment;
     private int next;
 
     Line(Statement statement, Diagnostics diagnostics) {
@@ -43,6 +46,16 @@ final class Line {
         this.words = words;
         this.modifier = modifier;
         this.diagnostics = diagnostics;
+    }
+
+    /** Gives it the variables that its addresses may name; null where a dollar means nothing. */
+    Line in(@Nullable Map<String, String> variables) {
+        environment = variables;
+        return this;
+    }
+
+    @Nullable Map<String, String> environment() {
+        return environment;
     }
 
     /** Whether {@code no} or {@code default} stood in front: the directive is switched off. */

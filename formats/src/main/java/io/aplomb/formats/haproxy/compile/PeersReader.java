@@ -113,7 +113,7 @@ final class PeersReader {
             endpoint = own.endpoint();
         } else {
             Word address = line.take("an address");
-            endpoint = Addresses.peer(line, address);
+            endpoint = local ? Addresses.peer(line, address) : remote(line, address);
             if (local && own == null) {
                 listen(draft, draft.listening(address, load.global()), endpoint);
             }
@@ -122,6 +122,17 @@ final class PeersReader {
         servers.read(line, server);
         TlsClient tls = server.tls.enabled ? server.tls.build(load.global().tls()) : null;
         draft.peers.add(new Peer(name.text(), endpoint, tls, name.position()));
+    }
+
+    private static EndpointSpec remote(Line line, Word address) throws Refusal {
+        EndpointSpec endpoint = Addresses.plain(line, address);
+        if (!ServerCheckup.hasFixedPort(endpoint)) {
+            line.advice(
+                    address,
+                    "a peer without a port cannot be called; it can only call this one",
+                    "write: ADDRESS:PORT");
+        }
+        return endpoint;
     }
 
     private void table(Line line, Draft draft) throws Refusal {

@@ -1,6 +1,7 @@
 package io.aplomb.formats.haproxy.compile;
 
 import io.aplomb.base.Check;
+import io.aplomb.base.net.IpAddress;
 import io.aplomb.formats.text.Word;
 import io.aplomb.model.net.EndpointSpec;
 import io.aplomb.model.proxy.HealthCheck;
@@ -127,7 +128,7 @@ final class ServerCheckup {
                         || (server.check.address != null && hasFixedPort(server.check.address));
         boolean connects = proxy.backend.check.hasConnectStep();
         boolean runsProgram = proxy.backend.check.kind == HealthCheck.Kind.PROGRAM;
-        if (!hasPort && !connects && !runsProgram) {
+        if (!hasPort && !connects && !runsProgram && !awaitsAddress(server)) {
             findings.error(
                     at,
                     "server '%s' cannot be checked without a port".formatted(server.name),
@@ -135,7 +136,14 @@ final class ServerCheckup {
         }
     }
 
-    private static boolean hasFixedPort(EndpointSpec endpoint) {
+    /** One at 0.0.0.0 fails its checks until a command tells it where it is. */
+    private static boolean awaitsAddress(ServerDraft server) {
+        return server.check.address == null
+                && server.endpoint instanceof EndpointSpec.Inet(IpAddress address, int _)
+                && (address == null || (address.high() == 0 && address.low() == 0));
+    }
+
+    static boolean hasFixedPort(EndpointSpec endpoint) {
         return switch (endpoint) {
             case EndpointSpec.Inet inet -> inet.port() != 0;
             case EndpointSpec.Host host -> host.port() != 0;

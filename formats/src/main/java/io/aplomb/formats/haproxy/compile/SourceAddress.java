@@ -24,7 +24,7 @@ final class SourceAddress {
 
     static Source read(Line line, Load load) throws Refusal {
         Word word = line.take("an address");
-        Address address = line.value(word, text -> AddressParser.parse(text, RANGE));
+        Address address = Addresses.parse(line, word, RANGE);
         if (!(address.endpoint() instanceof EndpointSpec.Inet first)) {
             throw line.error(word, "connections cannot come from '%s'".formatted(word.text()));
         }

@@ -146,6 +146,38 @@ class HaproxyConfigTest {
         assertThat(rendered(load(text))).contains("'check' has no effect");
     }
 
+    @Test
+    void load_variablesInAddresses_needNoQuotes() {
+        String text =
+                """
+                global
+                    setenv HOST 192.0.2.7
+                    setenv PORT 81
+                listen f
+                    bind :$PORT
+                    server a $HOST:${PORT}1
+                    server b ${ELSE}:${ELSE} check
+                """;
+
+        Proxy proxy = compiled(text).frontend("f").orElseThrow();
+
+        assertThat(Check.present(proxy.frontend(), "frontend").binds().getFirst().endpoint())
+                .isEqualTo(new EndpointSpec.Inet(null, 81));
+        assertThat(Check.present(proxy.backend(), "backend").servers())
+                .extracting(server -> server.endpoint().text())
+                .containsExactly("192.0.2.7:811", "*:0");
+        assertThat(rendered(load(text))).contains("7:14: advice: the variable 'ELSE' is not set");
+    }
+
+    @Test
+    void load_remotePeerWithoutPort_isOneThatCalls() {
+        String text = "peers p\n peer lb1 :1024\n peer lb2 192.0.2.2\nlisten f\n bind :80\n";
+
+        assertThat(load(text).config()).isNotNull();
+        assertThat(rendered(load(text))).contains("a peer without a port cannot be called");
+        assertThat(load(text.replace(":1024", "192.0.2.1")).config()).isNull();
+    }
+
     private static ProxyConfig compiled(String text) {
         LoadResult result = load(text);
         assertThat(result.config()).as(rendered(result)).isNotNull();
