@@ -299,7 +299,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
                 yield false;
             }
             case REJECT, CLOSE -> {
-                finish();
+                turnAway();
                 yield false;
             }
         };
@@ -692,10 +692,20 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
 
     private void fail(ErrorKind kind) {
         kind.record(stream);
+        if (state == State.INSPECTING || state == State.DISPATCHING) {
+            turnAway();
+            return;
+        }
         if (kind == ErrorKind.CLIENT_ABORTED || kind == ErrorKind.SERVER_ABORTED) {
             // The other side must not take a broken session for a finished one.
             resetOther(kind == ErrorKind.CLIENT_ABORTED);
         }
+        finish();
+    }
+
+    /** With the client's first bytes still unread, a mere close would be a reset. */
+    private void turnAway() {
+        client.finishSending();
         finish();
     }
 

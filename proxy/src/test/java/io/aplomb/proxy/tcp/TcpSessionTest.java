@@ -6,6 +6,7 @@ import io.aplomb.proxy.RunningProxy;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,16 @@ class TcpSessionTest {
                 Wire client = proxy.connect("f")) {
             client.expectEnd();
             assertThat(proxy.nextLog()).isEqualTo("-1 SC-- 0 b/s");
+        }
+    }
+
+    @Test
+    void client_turnedAwayBeforeItIsRead_seesAnEndAndNoReset() throws IOException {
+        try (RunningProxy proxy =
+                        RunningProxy.start(
+                                "frontend f\n mode tcp\n bind 127.0.0.1:1 defer-accept\n");
+                Wire client = proxy.connect("f")) {
+            assertThat(client.send("hello").socket().getInputStream().read()).isEqualTo(-1);
         }
     }
 
