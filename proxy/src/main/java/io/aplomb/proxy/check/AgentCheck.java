@@ -49,8 +49,8 @@ record AgentCheck(
     AgentAnswer ask(BlockingDialer dialer) {
         long startNs = System.nanoTime();
         try (CheckConnection connection =
-                CheckConnection.open(
-                        target, route, CheckConnection.Ending.RESET, connectTimeoutMs, dialer)) {
+                new CheckConnection(target, route, CheckConnection.Ending.RESET)) {
+            connection.open(connectTimeoutMs, dialer);
             connection.allow(answerTimeoutMs);
             if (send != null && !send.isEmpty()) {
                 connection.send(send.getBytes(ISO_8859_1));

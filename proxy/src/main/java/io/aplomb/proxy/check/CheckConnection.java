@@ -20,6 +20,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
@@ -60,34 +61,25 @@ final class CheckConnection implements AutoCloseable {
         EARLY_RESET
     }
 
-    private CheckConnection(EndpointSpec target, ConnectOptions route, Ending ending) {
+    /** One that is yet to be opened. */
+    CheckConnection(EndpointSpec target, ConnectOptions route, Ending ending) {
         this.route = route;
         this.ending = ending;
         this.target = target;
     }
 
     /**
-     * Opens a connection.
+     * Connects.
      *
      * @param dialer for what the JDK's sockets cannot do
      * @throws CheckFailure L4CON or L4TOUT
      */
-    static CheckConnection open(
-            EndpointSpec target,
-            ConnectOptions route,
-            Ending ending,
-            long timeoutMs,
-            BlockingDialer dialer)
-            throws CheckFailure {
-        CheckConnection connection = new CheckConnection(target, route, ending);
+    void open(long timeoutMs, BlockingDialer dialer) throws CheckFailure {
         try {
-            connection.connect(timeoutMs, dialer);
-            return connection;
+            connect(timeoutMs, dialer);
         } catch (SocketTimeoutException e) {
-            connection.close();
             throw new CheckFailure(CheckStatus.L4_TIMEOUT, "");
         } catch (IOException e) {
-            connection.close();
             throw notConnected(target, e);
         }
     }
@@ -139,7 +131,8 @@ final class CheckConnection implements AutoCloseable {
             describe(stream.localAddress(), address);
             return;
         }
-        Socket inet = new Socket();
+        // Else the JDK looks for a SOCKS proxy first, and takes that time off the server's.
+        Socket inet = new Socket(Proxy.NO_PROXY);
         socket = inet;
         inet.setTcpNoDelay(true);
         inet.setSoLinger(ending != Ending.CLOSE, 0);
@@ -181,27 +174,46 @@ final class CheckConnection implements AutoCloseable {
         leftNs = TimeUnit.MILLISECONDS.toNanos(timeoutMs);
     }
 
+    /** Opens it, allows a time, and sends what goes before TLS. */
+    interface Beginning {
+        void run() throws CheckFailure;
+    }
+
     /**
-     * Speaks TLS from here on.
+     * Begins once the hello is made, and speaks TLS from then on.
      *
-     * @throws CheckFailure L6RSP or L6TOUT
+     * @throws CheckFailure that of the beginning, L6RSP or L6TOUT
      */
-    void startTls(CheckTls settings, @Nullable String serverName, List<String> alpn)
+    void startTls(
+            Beginning beginning, CheckTls settings, @Nullable String serverName, List<String> alpn)
             throws CheckFailure {
-        Socket plain = Check.present(socket, "open connection");
+        LateSocket late = new LateSocket(CheckPlan.ownPort(target), () -> begun(beginning));
         try {
-            plain.setSoTimeout(remainingMs());
-            SSLSocket tls = settings.over(plain, hostOf(target), serverName);
-            use(tls);
+            SSLSocket tls = settings.over(late, hostOf(target), serverName);
             SSLParameters parameters = tls.getSSLParameters();
             parameters.setApplicationProtocols(alpn.toArray(String[]::new));
             tls.setSSLParameters(parameters);
             tls.startHandshake();
+            use(tls);
             facts.tls(TlsSessionFacts.of(tls));
         } catch (SocketTimeoutException e) {
             throw new CheckFailure(CheckStatus.L6_TIMEOUT, "");
         } catch (IOException e) {
-            throw new CheckFailure(CheckStatus.L6_RESPONSE, TlsFailure.of(e).text());
+            CheckFailure before = late.failure();
+            throw before != null
+                    ? before
+                    : new CheckFailure(CheckStatus.L6_RESPONSE, TlsFailure.of(e).text());
+        }
+    }
+
+    private Socket begun(Beginning beginning) throws CheckFailure {
+        beginning.run();
+        Socket plain = Check.present(socket, "open connection");
+        try {
+            plain.setSoTimeout(remainingMs());
+            return plain;
+        } catch (IOException e) {
+            throw new CheckFailure(CheckStatus.SOCKET_ERROR, words(e));
         }
     }
 

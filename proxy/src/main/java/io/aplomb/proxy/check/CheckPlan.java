@@ -101,7 +101,7 @@ record CheckPlan(
         return own > 0 ? own : server.port();
     }
 
-    private static int ownPort(EndpointSpec endpoint) {
+    static int ownPort(EndpointSpec endpoint) {
         return switch (endpoint) {
             case EndpointSpec.Inet inet -> inet.port();
             case EndpointSpec.Host host -> host.port();

@@ -139,13 +139,18 @@ final class CheckRun {
         disconnect();
         CheckStep.Connect usual = step.defaults() ? plan.usual() : step;
         boolean tls = step.tls() || usual.tls();
+        boolean sendProxy = step.sendProxy() || usual.sendProxy();
+        CheckConnection opened = newConnection(step, tls || sendProxy);
+        connection = opened;
         try {
-            CheckConnection opened = open(step, tls, step.sendProxy() || usual.sendProxy());
             if (tls) {
                 opened.startTls(
+                        () -> begin(opened, sendProxy),
                         plan.tlsContext().get(),
                         step.sni() == null ? usual.sni() : step.sni(),
                         step.alpn().isEmpty() ? usual.alpn() : step.alpn());
+            } else {
+                begin(opened, sendProxy);
             }
             conversation =
                     plan.check().kind() == HealthCheck.Kind.HTTP
@@ -161,26 +166,23 @@ final class CheckRun {
         last = new Finding(tls ? CheckStatus.L6_OK : CheckStatus.L4_OK, 0, text.success());
     }
 
-    private CheckConnection open(CheckStep.Connect step, boolean tls, boolean sendProxy)
-            throws CheckFailure {
+    private CheckConnection newConnection(CheckStep.Connect step, boolean handshakes) {
         int port = context.integer(step.computedPort(), step.port());
         boolean silent =
-                !tls
-                        && !sendProxy
+                !handshakes
                         && plan.check().steps().stream()
                                 .allMatch(CheckStep.Connect.class::isInstance);
         Ending reset = silent ? Ending.EARLY_RESET : Ending.RESET;
-        CheckConnection opened =
-                CheckConnection.open(
-                        plan.targetFor(step.address(), port > MAX_PORT ? 0 : port),
-                        plan.route()
-                                .forProbe(
-                                        step.viaSocks4()
-                                                || (step.defaults() && plan.usual().viaSocks4())),
-                        step.linger() ? Ending.CLOSE : reset,
-                        plan.connectTimeoutMs(),
-                        dialer);
-        connection = opened;
+        return new CheckConnection(
+                plan.targetFor(step.address(), port > MAX_PORT ? 0 : port),
+                plan.route()
+                        .forProbe(
+                                step.viaSocks4() || (step.defaults() && plan.usual().viaSocks4())),
+                step.linger() ? Ending.CLOSE : reset);
+    }
+
+    private void begin(CheckConnection opened, boolean sendProxy) throws CheckFailure {
+        opened.open(plan.connectTimeoutMs(), dialer);
         context.connected(opened.facts());
         opened.allow(plan.answerTimeoutMs());
         if (sendProxy) {
@@ -188,7 +190,6 @@ final class CheckRun {
                     context.proxies().config().global().tuning().checks().neverSendLocal();
             opened.send(ProxyProtocol.ofCheck(plan.proxyVersion(), opened.facts(), neverLocal));
         }
-        return opened;
     }
 
     private void disconnect() {
