@@ -229,6 +229,17 @@ class ServiceChecksTest {
         }
     }
 
+    @Test
+    void webSocket_askedForWithoutAKey_getsOne() throws Exception {
+        BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        checked(
+                "option httpchk\n http-check send ver HTTP/1.1 hdr connection upgrade"
+                        + " hdr upgrade websocket",
+                wire -> heard.add(wire.readHead()));
+
+        assertThat(heard.poll()).containsPattern("\r\nsec-websocket-key: .{22}==\r\n");
+    }
+
     private String checked(String option, java.util.function.Consumer<Wire> script)
             throws Exception {
         try (ScriptedServer server = ScriptedServer.running(script)) {

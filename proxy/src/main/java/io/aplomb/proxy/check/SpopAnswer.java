@@ -40,9 +40,13 @@ final class SpopAnswer {
     }
 
     private static @Nullable String fault(ByteBuffer frame) {
-        if (frame.get() != AGENT_HELLO
-                || (frame.getInt() & FLAG_FIN) == 0
-                || frame.getShort() != 0) {
+        if (frame.get() != AGENT_HELLO) {
+            return INVALID;
+        }
+        if ((frame.getInt() & FLAG_FIN) == 0) {
+            return "fragmentation not supported";
+        }
+        if (frame.getShort() != 0) {
             return INVALID;
         }
         Map<String, Object> items = new HashMap<>();

@@ -2,12 +2,14 @@ package io.aplomb.proxy.check;
 
 import io.aplomb.http.FieldName;
 import io.aplomb.http.HttpHead;
+import io.aplomb.http.Upgrades;
 import io.aplomb.proxy.h2.SingleStream;
 import io.aplomb.proxy.health.CheckStatus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Carries one request of a check and its answer in the form of HTTP/1.1, whatever is spoken. */
 interface Talk extends AutoCloseable {
@@ -26,6 +28,11 @@ interface Talk extends AutoCloseable {
         public byte[] request(HttpHead head, byte[] body) {
             if (head.minorVersion() > 0 && !head.contains(FieldName.CONNECTION)) {
                 head.add("connection", "close");
+            }
+            if (head.firstValue(FieldName.UPGRADE).equalsIgnoreCase("websocket")
+                    && !head.contains(Upgrades.WEBSOCKET_KEY)) {
+                ThreadLocalRandom random = ThreadLocalRandom.current();
+                head.add("sec-websocket-key", Upgrades.keyOf(random.nextLong(), random.nextLong()));
             }
             ByteBuf out = Unpooled.buffer(head.encodedBytes() + body.length);
             head.encodeTo(out);

@@ -76,12 +76,14 @@ final class AdditionParser implements RuntimeParser {
         refuseErrors(load);
         ServerDraft blank = new ServerDraft();
         blank.disabled = true;
+        blank.checkedLikeTraffic = false;
         blank.naming.first = List.of(new First.OfSystem(), new First.Later());
         try {
             ServerDraft server =
                     new BackendDirectives(load)
                             .readServer(
-                                    new Line(line, Statement.Modifier.NONE, load.diagnostics()),
+                                    new Line(line, Statement.Modifier.NONE, load.diagnostics())
+                                            .in(load.global().environment),
                                     blank);
             return build(load, draft(backend), server, id);
         } catch (Refusal refusal) {

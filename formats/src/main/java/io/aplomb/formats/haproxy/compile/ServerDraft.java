@@ -46,6 +46,9 @@ final class ServerDraft {
     boolean staysOutOfTables;
     boolean saysNoTls;
 
+    /** Whether checks take TLS and the PROXY header from the traffic: not after "add server". */
+    boolean checkedLikeTraffic = true;
+
     Server.HashKey hashKey = Server.HashKey.ID;
     @Nullable SampleExpression poolName;
 
@@ -74,6 +77,7 @@ final class ServerDraft {
         tls = defaults.tls.copy();
         check = defaults.check.copy();
         saysNoTls = defaults.saysNoTls;
+        checkedLikeTraffic = defaults.checkedLikeTraffic;
         id = defaults.id;
         weight = defaults.weight;
         backup = defaults.backup;
@@ -106,8 +110,8 @@ final class ServerDraft {
     }
 
     Server build(BackendContext backend) {
-        boolean checkElsewhere = check.address != null || check.port != 0;
-        boolean overTls = check.overTls == null ? tls.enabled && !checkElsewhere : check.overTls;
+        boolean likeTraffic = checkedLikeTraffic && check.address == null && check.port == 0;
+        boolean overTls = check.overTls == null ? tls.enabled && likeTraffic : check.overTls;
         // A "connect ssl" step uses the files of the line too.
         boolean checksMayUseTls =
                 check.enabled
@@ -144,7 +148,7 @@ final class ServerDraft {
                 check.build(
                         overTls,
                         !tls.enabled && checksMayUseTls ? tls.build(backend.tls()) : null,
-                        proxied && !checkElsewhere,
+                        proxied && likeTraffic,
                         protocol),
                 sendProxy.build(),
                 protocol,
