@@ -7,12 +7,14 @@ import io.aplomb.model.proxy.ConnectOptions;
 import io.aplomb.proxy.health.AgentAnswer;
 import io.aplomb.proxy.health.CheckResult;
 import io.aplomb.proxy.health.CheckStatus;
+import io.aplomb.proxy.health.ServerHealth;
 import io.aplomb.proxy.net.BlockingDialer;
 import io.aplomb.proxy.runtime.AgentTarget;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +39,7 @@ record AgentCheck(
     /** The agent as an administrator left it; timeouts as those of a health check. */
     static AgentCheck of(ServerRuntime server, long interMs) {
         AgentTarget agent = server.agentTarget();
-        CheckTimes times = CheckTimes.of(server, interMs);
+        CheckTimes times = CheckTimes.of(server, interMs, ServerHealth::agent);
         return new AgentCheck(
                 CheckPlan.place(server, agent.address(), agent.port()),
                 server.config().connect().forProbe(false),
@@ -46,7 +48,10 @@ record AgentCheck(
                 times.answerMs());
     }
 
-    AgentAnswer ask(BlockingDialer dialer) {
+    /**
+     * @param heard told before the connection ends: by then, an agent finds its word in force
+     */
+    void ask(BlockingDialer dialer, Consumer<AgentAnswer> heard) {
         long startNs = System.nanoTime();
         try (CheckConnection connection =
                 new CheckConnection(target, route, CheckConnection.Ending.RESET)) {
@@ -55,9 +60,9 @@ record AgentCheck(
             if (send != null && !send.isEmpty()) {
                 connection.send(send.getBytes(ISO_8859_1));
             }
-            return read(connection, startNs);
+            heard.accept(read(connection, startNs));
         } catch (CheckFailure failure) {
-            return failed(failure.status(), failure.info(), startNs);
+            heard.accept(failed(failure.status(), failure.info(), startNs));
         }
     }
 

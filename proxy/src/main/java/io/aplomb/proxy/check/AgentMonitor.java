@@ -52,20 +52,24 @@ final class AgentMonitor implements AutoCloseable {
                     health.agentCheckStarted();
                     return health;
                 });
-        AgentAnswer answer = ask();
+        ask();
+    }
+
+    private void heard(AgentAnswer answer) {
         if (!repetition.isClosed()) {
             checks.change(server, health -> health.agentEnded(answer, checks.nowMs()));
         }
     }
 
-    private AgentAnswer ask() {
+    private void ask() {
         try {
-            return AgentCheck.of(server, interMs).ask(checks.dialer());
+            AgentCheck.of(server, interMs).ask(checks.dialer(), this::heard);
         } catch (RuntimeException bug) {
             // A check that breaks must not leave its server unasked for ever.
             LOG.error("agent check of {}/{} failed", backend.name(), server.name(), bug);
-            return new AgentAnswer.Failure(
-                    new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug)));
+            heard(
+                    new AgentAnswer.Failure(
+                            new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug))));
         }
     }
 

@@ -1,8 +1,10 @@
 package io.aplomb.proxy.check;
 
 import io.aplomb.model.proxy.Timeouts;
+import io.aplomb.proxy.health.CheckFigures;
 import io.aplomb.proxy.health.ServerHealth;
 import io.aplomb.proxy.runtime.ServerRuntime;
+import java.util.function.Function;
 
 /**
  * How long a check may take, as the manual's "timeout check" has it: with it, the connection may
@@ -19,17 +21,19 @@ record CheckTimes(long connectMs, long answerMs) {
 
     /** Of a health check. */
     static CheckTimes of(ServerRuntime server) {
-        long interMs = server.config().check().interMs();
-        boolean first =
-                !server.backendRuntime()
-                        .read(server, ServerHealth::check)
-                        .last()
-                        .status()
-                        .isResult();
+        return of(server, server.config().check().interMs(), ServerHealth::check);
+    }
+
+    /**
+     * @param figures of the health check or of the agent
+     */
+    static CheckTimes of(
+            ServerRuntime server, long interMs, Function<ServerHealth, CheckFigures> figures) {
+        boolean first = !server.backendRuntime().read(server, figures).last().status().isResult();
         return of(server, first ? Math.max(interMs, FIRST_CHECK_MS) : interMs);
     }
 
-    static CheckTimes of(ServerRuntime server, long interMs) {
+    private static CheckTimes of(ServerRuntime server, long interMs) {
         Timeouts timeouts = server.backendRuntime().config().timeouts();
         if (timeouts.checkMs() <= 0) {
             return new CheckTimes(interMs, interMs);
