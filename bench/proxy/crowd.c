@@ -2,8 +2,8 @@
  * on average. Prints requests, errors, and p50, p99 and p99.9 in microseconds.
  *
  * Unlike a saturating client it keeps its pace whatever the answers do, and counts from when a request was due, so a pause
- * meets all who come meanwhile. And its connections live for seconds, which is what a garbage collector likes least. The
- * first second, in which all connect, is left out of the percentiles. */
+ * meets all who come meanwhile. And its connections live for seconds, which is what a garbage collector likes least. In
+ * the first seconds they come one by one, at the rate at which they will go; these are left out of the percentiles. */
 #define _GNU_SOURCE
 #include <err.h>
 #include <errno.h>
@@ -17,7 +17,8 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { VISITORS = 5000, ANSWERS_A_VISIT = 5, MAX_EVENTS = 256, MESSAGE_BYTES = 1024, US_PER_S = 1000000 };
+enum { VISITORS = 5000, ANSWERS_A_VISIT = 5, RAMP_S = ANSWERS_A_VISIT };
+enum { MAX_EVENTS = 256, MESSAGE_BYTES = 1024, US_PER_S = 1000000 };
 
 static struct visitor {
   int socket; /* 0 between two visits */
@@ -27,7 +28,7 @@ static struct visitor {
 
 static struct sockaddr_in site = {.sin_family = AF_INET};
 static int epoll;
-static long began_us, answered, errors, measured, *latencies_us;
+static long began_us, asked, answered, errors, measured, *latencies_us;
 
 static long now_us(void) {
   struct timespec now;
@@ -56,6 +57,8 @@ static void arrive(struct visitor *visitor) {
 }
 
 static void ask(long number) {
+  if (number % RAMP_S > number / VISITORS) return;
+  asked++;
   struct visitor *visitor = &visitors[number % VISITORS];
   if (visitor->waits) fail(visitor);
   if (!visitor->socket) arrive(visitor);
@@ -71,7 +74,7 @@ static void hear(struct visitor *visitor) {
   ssize_t length = read(visitor->socket, answer, sizeof answer);
   if (length <= 0 || !visitor->waits || !memmem(answer, length, "hello, world", 12)) return fail(visitor);
   answered++;
-  if (visitor->number >= VISITORS) latencies_us[measured++] = now_us() - due_us(visitor->number);
+  if (visitor->number >= RAMP_S * VISITORS) latencies_us[measured++] = now_us() - due_us(visitor->number);
   visitor->waits = false;
   if (visitor->leaves) leave(visitor);
 }
@@ -87,17 +90,17 @@ int main(int count, char **words) {
   struct rlimit files;
   getrlimit(RLIMIT_NOFILE, &files);
   setrlimit(RLIMIT_NOFILE, &(struct rlimit){files.rlim_max, files.rlim_max});
-  long requests = atol(words[2]) * VISITORS, asked = 0;
-  if (!(latencies_us = calloc(requests + 1, sizeof *latencies_us))) err(1, "latencies");
+  long turns = (RAMP_S + atol(words[2])) * VISITORS, turn = 0;
+  if (!(latencies_us = calloc(turns, sizeof *latencies_us))) err(1, "latencies");
   epoll = epoll_create1(0);
   began_us = now_us();
-  while (answered + errors < requests && now_us() < due_us(requests + VISITORS)) {
-    while (asked < requests && due_us(asked) <= now_us()) ask(asked++);
+  while ((turn < turns || answered + errors < asked) && now_us() < due_us(turns + VISITORS)) {
+    while (turn < turns && due_us(turn) <= now_us()) ask(turn++);
     struct epoll_event events[MAX_EVENTS];
     int ready = epoll_wait(epoll, events, MAX_EVENTS, 1);
     for (int i = 0; i < ready; i++) hear(events[i].data.ptr);
   }
   qsort(latencies_us, measured, sizeof *latencies_us, ascending);
-  printf("%ld %ld %ld %ld %ld\n", answered, requests - answered, latencies_us[measured / 2],
+  printf("%ld %ld %ld %ld %ld\n", answered, asked - answered, latencies_us[measured / 2],
          latencies_us[measured * 99 / 100], latencies_us[measured * 999 / 1000]);
 }
