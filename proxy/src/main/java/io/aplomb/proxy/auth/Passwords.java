@@ -10,10 +10,11 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.codec.digest.Crypt;
+import org.apache.commons.codec.digest.Md5Crypt;
 
 /**
  * Checks passwords against their stored form: clear, or crypt(3) with DES, MD5 ({@code $1$}),
- * SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}).
+ * SHA-256 ({@code $5$}) or SHA-512 ({@code $6$}); or htpasswd's variant of MD5 ({@code $apr1$}).
  *
  * <p>crypt(3) is slow on purpose, milliseconds a call, and every request of a client carries its
  * password; so results that were good are remembered, by a keyed digest only. Any thread.
@@ -52,7 +53,10 @@ final class Passwords {
 
     private static boolean crypted(String given, String stored) {
         try {
-            String made = Crypt.crypt(Octets.of(given), stored);
+            String made =
+                    stored.startsWith("$apr1$")
+                            ? Md5Crypt.apr1Crypt(Octets.of(given), stored)
+                            : Crypt.crypt(Octets.of(given), stored);
             return made != null
                     && MessageDigest.isEqual(made.getBytes(UTF_8), stored.getBytes(UTF_8));
         } catch (IllegalArgumentException e) {
