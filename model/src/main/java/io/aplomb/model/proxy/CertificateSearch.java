@@ -2,6 +2,7 @@ package io.aplomb.model.proxy;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param dropsExtension {@code ssl-load-extra-del-ext}
  * @param issuerFolders {@code issuers-chain-path}
  * @param skipsRoots {@code ssl-skip-self-issued-ca}
+ * @param keyFiles {@code ssl-key-file}: the files of keys by those of their certificates
  */
 public record CertificateSearch(
         @Nullable String crtBase,
@@ -18,17 +20,20 @@ public record CertificateSearch(
         List<Extra> extras,
         boolean dropsExtension,
         List<String> issuerFolders,
-        boolean skipsRoots) {
+        boolean skipsRoots,
+        Map<String, String> keyFiles) {
 
     /** What {@code ca-file} calls the machine's own authorities. */
     public static final String SYSTEM_CA = "@system-ca";
 
     public static final CertificateSearch DEFAULT =
-            new CertificateSearch(null, null, List.of(Extra.values()), false, List.of(), false);
+            new CertificateSearch(
+                    null, null, List.of(Extra.values()), false, List.of(), false, Map.of());
 
     public CertificateSearch {
         extras = List.copyOf(extras);
         issuerFolders = List.copyOf(issuerFolders);
+        keyFiles = Map.copyOf(keyFiles);
     }
 
     /** Files that are read without being named. */
@@ -48,6 +53,12 @@ public record CertificateSearch(
     public String companion(String file, Extra extra) {
         String stem = dropsExtension ? file.replaceFirst("\\.crt$", "") : file;
         return stem + "." + extra.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Where the key of a certificate may be, in the order in which the places are tried. */
+    public List<String> keyPlaces(String certificate) {
+        String named = keyFiles.get(certificate);
+        return named == null ? KeyPlaces.of(certificate) : List.of(named);
     }
 
     /** Where a certificate of a {@code crt-list} is. */

@@ -24,24 +24,25 @@ final class CertificateFiles {
     record Identity(Path file, PemBundle bundle) {}
 
     /** One file, or each file of a directory in the order of their names. */
-    static List<Identity> identities(String path) throws IOException, GeneralSecurityException {
+    static List<Identity> identities(String path, CertificateSearch search)
+            throws IOException, GeneralSecurityException {
         return StartupFiles.isDirectory(Path.of(path))
-                ? identities(directory(path))
-                : List.of(new Identity(Path.of(path), withKey(Path.of(path))));
+                ? identities(directory(path), search)
+                : List.of(new Identity(Path.of(path), withKey(Path.of(path), search)));
     }
 
     /** The certificates of a {@code crt-list}. */
     static List<Identity> fromList(String path, CertificateSearch search)
             throws IOException, GeneralSecurityException {
-        return identities(list(path, search));
+        return identities(list(path, search), search);
     }
 
-    private static List<Identity> identities(CertificateList list)
+    private static List<Identity> identities(CertificateList list, CertificateSearch search)
             throws IOException, GeneralSecurityException {
         List<Identity> identities = new ArrayList<>();
         for (CertificateList.Entry entry : list.entries()) {
             Path file = Path.of(entry.file());
-            identities.add(new Identity(file, withKey(file)));
+            identities.add(new Identity(file, withKey(file, search)));
         }
         return identities;
     }
@@ -107,21 +108,21 @@ final class CertificateFiles {
      * @throws GeneralSecurityException for what is no certificate with its key
      */
     static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
-        return withKey(file, true);
+        return withKey(file, CertificateSearch.DEFAULT);
     }
 
-    static PemBundle withKey(Path file, boolean looksBeside)
+    static PemBundle withKey(Path file, CertificateSearch search)
             throws IOException, GeneralSecurityException {
         PemBundle bundle = read(file);
         if (bundle.certificates().isEmpty()) {
             throw new GeneralSecurityException("no certificate in it");
         }
         if (bundle.key() == null) {
-            if (!looksBeside) {
+            if (!search.extras().contains(CertificateSearch.Extra.KEY)) {
                 throw new GeneralSecurityException(
                         "no private key in it, and 'ssl-load-extra-files' lacks 'key'");
             }
-            Path keyFile = keyBeside(file);
+            Path keyFile = keyBeside(file, search);
             if (!StartupFiles.exists(keyFile)) {
                 throw new GeneralSecurityException(
                         "no private key in it, and no file " + keyFile + " beside it");
@@ -132,12 +133,9 @@ final class CertificateFiles {
     }
 
     /** Where the key is that is not in the certificate's file. */
-    static Path keyBeside(Path file) {
-        return KeyPlaces.of(file.toString()).stream()
-                .map(Path::of)
-                .filter(StartupFiles::exists)
-                .findFirst()
-                .orElse(file.resolveSibling(file.getFileName() + ".key"));
+    static Path keyBeside(Path file, CertificateSearch search) {
+        List<Path> places = search.keyPlaces(file.toString()).stream().map(Path::of).toList();
+        return places.stream().filter(StartupFiles::exists).findFirst().orElse(places.getFirst());
     }
 
     private static boolean own(Path file) {

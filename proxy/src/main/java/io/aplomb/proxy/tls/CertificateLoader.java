@@ -40,10 +40,7 @@ final class CertificateLoader {
      *     use
      */
     PemBundle load(String file, PemBundle former) throws IOException, GeneralSecurityException {
-        PemBundle bundle =
-                completed(
-                        CertificateFiles.withKey(Path.of(file), search.extras().contains(Extra.KEY))
-                                .checked(file));
+        PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));
         Path responseFile = companion(file, Extra.OCSP);
         if (responseFile == null) {
             return bundle;

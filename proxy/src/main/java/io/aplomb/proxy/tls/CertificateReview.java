@@ -57,7 +57,7 @@ public record CertificateReview(
                 List<CertificateFiles.Identity> found =
                         source.isList()
                                 ? CertificateFiles.fromList(path, search)
-                                : CertificateFiles.identities(path);
+                                : CertificateFiles.identities(path, search);
                 found.forEach(each -> reviews.add(of(each)));
             } catch (IOException | GeneralSecurityException failed) {
                 reviews.add(unusable(path, failed));

@@ -23,7 +23,7 @@ record FileStamp(@Nullable Object key, FileTime modified, long sizeBytes) {
         Path file = Path.of(name);
         return List.of(
                 StartupFiles.stamp(file),
-                StartupFiles.stamp(CertificateFiles.keyBeside(file)),
+                StartupFiles.stamp(CertificateFiles.keyBeside(file, search)),
                 StartupFiles.stamp(Path.of(search.companion(name, CertificateSearch.Extra.OCSP))),
                 StartupFiles.stamp(
                         Path.of(search.companion(name, CertificateSearch.Extra.ISSUER))));

@@ -2,9 +2,13 @@ package io.aplomb.proxy.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.model.proxy.CertificateSearch;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +34,29 @@ class CertificateFilesTest {
         write(key, both.substring(begin, end));
 
         assertThat(CertificateFiles.withKey(folder.resolve(certificate)).key()).isNotNull();
+    }
+
+    @Test
+    void withKey_keyThatIsNamed_countsBeforeOneBeside() throws Exception {
+        String both = Files.readString(Path.of(resource()));
+        int begin = both.indexOf(KEY_BEGINS);
+        int end = both.indexOf("-----\n", begin + KEY_BEGINS.length() + 1) + 6;
+        write("site.crt", both.substring(0, begin) + both.substring(end));
+        write("site.key", "");
+        write("secret", both.substring(begin, end));
+        Path file = folder.resolve("site.crt");
+        Map<String, String> keys = Map.of(file.toString(), folder.resolve("secret").toString());
+        CertificateSearch search =
+                new CertificateSearch(
+                        null,
+                        null,
+                        List.of(CertificateSearch.Extra.KEY),
+                        false,
+                        List.of(),
+                        false,
+                        keys);
+
+        assertThat(CertificateFiles.withKey(file, search).key()).isNotNull();
     }
 
     private void write(String name, String text) throws Exception {

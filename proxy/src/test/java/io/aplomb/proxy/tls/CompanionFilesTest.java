@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Map;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.openssl.PKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
@@ -61,7 +62,7 @@ class CompanionFilesTest {
                         .toString();
         Files.writeString(Path.of(file + ".key"), PemText.of(site.key()));
         CertificateSearch none =
-                new CertificateSearch(null, null, List.of(), false, List.of(), false);
+                new CertificateSearch(null, null, List.of(), false, List.of(), false, Map.of());
         assertThatThrownBy(() -> new CertificateLoader(none).load(file, PemBundle.EMPTY))
                 .hasMessageContaining("ssl-load-extra-files");
     }

@@ -2,6 +2,7 @@ package io.aplomb.proxy.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.model.proxy.CertificateSearch;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContext;
@@ -28,7 +29,8 @@ class EngineFactsTest {
                                                         getClass()
                                                                 .getResource("/tls/site-pkcs1.pem"))
                                                 .toURI())
-                                .toString());
+                                .toString(),
+                        CertificateSearch.DEFAULT);
         SslContext server =
                 SslContextBuilder.forServer(OneKeyManager.factory(identities.getFirst().bundle()))
                         .sslProvider(SslProvider.JDK)

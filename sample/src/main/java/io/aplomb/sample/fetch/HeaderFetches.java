@@ -20,6 +20,7 @@ import io.aplomb.sample.SampleType;
 import io.aplomb.sample.Value;
 import java.io.ByteArrayOutputStream;
 import java.util.Locale;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ final class HeaderFetches {
         count(table, Direction.RESPONSE, true, "res.hdr_cnt", "shdr_cnt");
         count(table, Direction.REQUEST, false, "req.fhdr_cnt");
         count(table, Direction.RESPONSE, false, "res.fhdr_cnt");
+        list(table);
         for (Direction direction : new Direction[] {Direction.REQUEST, Direction.RESPONSE}) {
             whole(table, direction);
         }
@@ -161,6 +163,35 @@ final class HeaderFetches {
                                         : Value.of(HeaderValues.count(head, field, split));
                             };
                         });
+    }
+
+    /** Lines of one name are one list (RFC 9110 section 5.3). */
+    private static void list(FetchTable table) {
+        table.fetch("req.fhdr_list")
+                .takes(NAME)
+                .reads(Direction.REQUEST.head)
+                .compiledBy(
+                        arguments -> {
+                            FieldName field = fieldName(arguments);
+                            return context -> {
+                                HttpHead head = Direction.REQUEST.head(context);
+                                return head == null ? null : joined(head, field);
+                            };
+                        });
+    }
+
+    private static @Nullable Value joined(HttpHead head, @Nullable FieldName field) {
+        StringJoiner all = new StringJoiner(", ");
+        var _ =
+                HeaderValues.any(
+                        head,
+                        field,
+                        false,
+                        line -> {
+                            all.add(line);
+                            return false;
+                        });
+        return all.length() == 0 ? null : Value.of(all.toString());
     }
 
     private static void whole(FetchTable table, Direction direction) {

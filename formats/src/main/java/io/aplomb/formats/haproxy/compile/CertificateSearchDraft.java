@@ -5,7 +5,9 @@ import io.aplomb.model.proxy.CertificateSearch;
 import io.aplomb.model.proxy.CertificateSearch.Extra;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class CertificateSearchDraft {
 
     private final Set<Extra> extras = EnumSet.allOf(Extra.class);
     private final List<String> issuerFolders = new ArrayList<>();
+    private final Map<String, String> keyFiles = new HashMap<>();
     private boolean dropsExtension;
     private boolean skipsRoots;
 
@@ -28,6 +31,11 @@ final class CertificateSearchDraft {
                 (line, global) -> global.certificates.dropsExtension = true);
         registry.on(
                 "ssl-skip-self-issued-ca", (line, global) -> global.certificates.skipsRoots = true);
+        registry.on(
+                "ssl-key-file",
+                (line, global) ->
+                        global.certificates.keyFiles.put(
+                                line.text("a certificate"), line.text("the file of its key")));
         registry.on(
                 "issuers-chain-path",
                 (line, global) -> global.certificates.issuerFolders.add(line.text("a directory")));
@@ -51,6 +59,12 @@ final class CertificateSearchDraft {
 
     CertificateSearch build(@Nullable String crtBase, @Nullable String caBase) {
         return new CertificateSearch(
-                crtBase, caBase, List.copyOf(extras), dropsExtension, issuerFolders, skipsRoots);
+                crtBase,
+                caBase,
+                List.copyOf(extras),
+                dropsExtension,
+                issuerFolders,
+                skipsRoots,
+                keyFiles);
     }
 }
