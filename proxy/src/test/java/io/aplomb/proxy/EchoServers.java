@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Servers that answer with their name and the request as it came to them. A path with {@code die}
  * gets no answer, one with {@code slow} none in time, one with {@code busy} a 503, one with {@code
- * moved} is sent elsewhere.
+ * moved} is sent elsewhere, one with {@code cookie} gets one.
  */
 final class EchoServers implements AutoCloseable {
 
@@ -130,6 +130,10 @@ final class EchoServers implements AutoCloseable {
             if (uri.contains("moved")) {
                 String host = exchange.getRequestHeaders().getFirst("Host");
                 exchange.getResponseHeaders().set("Location", "http://" + host + "/two/x?a=b");
+            }
+            if (uri.contains("cookie")) {
+                exchange.getResponseHeaders()
+                        .set("Set-Cookie", "a=b; Path=/inner/x; Domain=inner.example");
             }
             exchange.getResponseHeaders().set("X-Powered-By", "echo");
             byte[] body = seen.toString().getBytes(StandardCharsets.UTF_8);

@@ -55,6 +55,10 @@ class NginxParityTest {
                         .toList();
         assertThat(requests).isNotEmpty();
         var _ = Files.writeString(folder.resolve("sorry.txt"), "Sorry.\n");
+        var _ =
+                Files.writeString(
+                        folder.resolve("users"),
+                        "ann:$apr1$dZfsUx88$1MBkGdvlLHc.GO3.9yAeJ1\nbob:{PLAIN}pw\n");
         SoftAssertions all = new SoftAssertions();
         try (EchoServers servers = EchoServers.start()) {
             String configuration = servers.named(text.replace("PAGES", folder.toString()));

@@ -68,6 +68,57 @@ class NginxServicesTest {
     }
 
     @Test
+    void stream_choosesByTheNameInTheHello_andByTheAddress() throws Exception {
+        try (ServerUnderTest _ =
+                ServerUnderTest.ofNginx(
+                        """
+                http {
+                    ssl_certificate %1$s;
+                    upstream named { server 127.0.0.1:%3$d; }
+                    server { listen 127.0.0.1:%3$d ssl; return 200 named; }
+                    server { listen 127.0.0.1:%4$d ssl; return 200 other; }
+                }
+                stream {
+                    upstream named { server 127.0.0.1:%3$d; }
+                    map $ssl_preread_server_name $to { a.example named; default 127.0.0.1:%4$d; }
+                    server { listen 127.0.0.1:%2$d; ssl_preread on; deny 127.0.0.2; proxy_pass $to; }
+                }
+                """
+                                .formatted(
+                                        ServerUnderTest.certificate("self-pkcs8.pem"),
+                                        port,
+                                        Ports.free(),
+                                        Ports.free()))) {
+            // Asks by the address, then by the name.
+            assertThat(curl("--connect-to", "::127.0.0.1:" + port, "https://a.example/"))
+                    .isEqualTo("other" + "named");
+            assertThat(curl("--interface", "127.0.0.2")).isEmpty();
+        }
+    }
+
+    @Test
+    void grpcPass_speaksHttp2_withHeadersOfItsOwn() throws Exception {
+        try (ServerUnderTest _ =
+                ServerUnderTest.ofNginx(
+                        """
+                server {
+                    listen 127.0.0.1:%2$d ssl http2;
+                    ssl_certificate %1$s;
+                    proxy_set_header X-Way proxy;
+                    grpc_set_header X-Way grpc;
+                    location / { grpc_pass grpc://127.0.0.1:%3$d; }
+                }
+                server { listen 127.0.0.1:%3$d http2; return 200 "$server_protocol $http_x_way $http_te"; }
+                """
+                                .formatted(
+                                        ServerUnderTest.certificate("self-pkcs8.pem"),
+                                        port,
+                                        Ports.free()))) {
+            assertThat(curl("-H", "TE: trailers")).isEqualTo("HTTP/2.0 grpc trailers");
+        }
+    }
+
+    @Test
     void clientCertificate_isDemandedByTheServerThatTheRequestNames() throws Exception {
         String own = ServerUnderTest.certificate("self-pkcs8.pem");
         try (ServerUnderTest _ =

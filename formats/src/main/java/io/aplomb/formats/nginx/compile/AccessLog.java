@@ -5,6 +5,7 @@ import static java.util.Map.entry;
 import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +21,6 @@ final class AccessLog {
             Map.ofEntries(
                     entry("remote_addr", "%ci"),
                     entry("remote_port", "%cp"),
-                    entry("remote_user", "-"),
                     entry("time_local", "%Tl"),
                     entry("request", "%HM %HU %HV"),
                     entry("status", "%ST"),
@@ -28,7 +28,18 @@ final class AccessLog {
                     entry("bytes_sent", "%B"),
                     entry("request_length", "%U"),
                     entry("upstream_addr", "%si:%sp"),
-                    entry("upstream_status", "%ST"));
+                    entry("upstream_status", "%ST"),
+                    entry("request_time", seconds("txn.timer.total")),
+                    entry("upstream_connect_time", seconds("bc.timer.connect")),
+                    entry("upstream_header_time", seconds("res.timer.hdr")),
+                    entry("upstream_response_time", seconds("res.timer.hdr")),
+                    entry("session_time", seconds("fc.timer.total")),
+                    entry("bytes_received", "%U"),
+                    entry("upstream_bytes_sent", "%U"),
+                    entry("upstream_bytes_received", "%B"),
+                    entry("protocol", "TCP"),
+                    entry("pipe", "."),
+                    entry("gzip_ratio", "-"));
 
     private final SectionDraft section;
     private final Map<String, Directive> formats;
@@ -43,8 +54,19 @@ final class AccessLog {
         this.findings = findings;
     }
 
-    /** The lines in force; the format of the first of them counts for all. */
-    void write(Level level, Text text) throws Refusal {
+    /** The {@code log_format} lines of a block by name. */
+    static Map<String, Directive> formats(Level level) {
+        Map<String, Directive> all = new HashMap<>();
+        level.all("log_format").forEach(each -> all.put(each.text(0), each));
+        return all;
+    }
+
+    /**
+     * The lines in force; the format of the first of them counts for all.
+     *
+     * @param own formats of variables that are otherwise in this kind of block
+     */
+    void write(Level level, Text text, Map<String, String> own) throws Refusal {
         boolean formatted = false;
         for (Directive line : level.all("access_log")) {
             Word place = line.at(0);
@@ -54,11 +76,15 @@ final class AccessLog {
             }
             section.add(place, target);
             if (!formatted) {
-                String format = text.with(FIGURES).formatAfterwards(place, format(line));
+                String format = text.with(FIGURES).with(own).formatAfterwards(place, format(line));
                 section.add(place, "log-format", format);
                 formatted = true;
             }
         }
+    }
+
+    private static String seconds(String timer) {
+        return "%[" + timer + "," + Variables.SECONDS + "]";
     }
 
     private List<String> target(Word place) {

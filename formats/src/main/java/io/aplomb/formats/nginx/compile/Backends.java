@@ -2,12 +2,14 @@ package io.aplomb.formats.nginx.compile;
 
 import io.aplomb.formats.haproxy.syntax.Section;
 import io.aplomb.formats.haproxy.syntax.SectionKind;
+import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The backends: one for each upstream, and one more for each further way in which locations want it
@@ -15,12 +17,20 @@ import java.util.Map;
  */
 final class Backends {
 
+    private static final int DNS_PORT = 53;
+
     private final Map<String, Upstream> upstreams;
+    private final Set<String> taken;
     private final Findings findings;
     private final Map<List<List<String>>, String> suffixes = new LinkedHashMap<>();
     private final Map<String, Section> sections = new LinkedHashMap<>();
 
-    Backends(Map<String, Upstream> upstreams, Findings findings) {
+    /**
+     * @param taken names of other sections: {@code http} and {@code stream} have upstreams of their
+     *     own
+     */
+    Backends(Map<String, Upstream> upstreams, Set<String> taken, Findings findings) {
+        this.taken = taken;
         this.upstreams = upstreams;
         this.findings = findings;
     }
@@ -47,7 +57,8 @@ final class Backends {
     }
 
     private String make(Upstream upstream, Treatment treatment) {
-        String name = name(upstream) + suffix(treatment);
+        String wanted = name(upstream) + suffix(treatment);
+        String name = taken.contains(wanted) ? wanted + "~stream" : wanted;
         sections.computeIfAbsent(
                 name,
                 _ ->
@@ -106,6 +117,46 @@ final class Backends {
             section.add(server.at(), words);
         }
         return section.build();
+    }
+
+    /**
+     * A server whose name stands in a variable: nginx starts without it and asks its {@code
+     * resolver}, which is why sites write it so.
+     */
+    Upstream lookedUp(Upstream server, Level level) {
+        String address = server.name();
+        if (address.matches("[0-9.:]+|\\[.*|unix@.*")) {
+            return server;
+        }
+        List<String> words = new ArrayList<>(List.of(address, address, "init-addr", "libc,none"));
+        level.one("resolver")
+                .ifPresent(
+                        line ->
+                                words.addAll(
+                                        List.of(
+                                                "resolvers",
+                                                resolver(line),
+                                                "resolve-prefer",
+                                                "ipv4")));
+        Upstream.Member only = new Upstream.Member(server.at(), words, List.of());
+        return new Upstream(server.at(), address, List.of(only), List.of(), null, 0);
+    }
+
+    /** The name of the section with the name servers of a line. */
+    private String resolver(Directive line) {
+        List<String> asked =
+                line.arguments().stream()
+                        .map(Word::text)
+                        .filter(word -> !word.contains("="))
+                        .toList();
+        String name = "resolver-" + String.join("-", asked).replaceAll("[^A-Za-z0-9_.:-]", "");
+        SectionDraft section = new SectionDraft(SectionKind.RESOLVERS, line.name(), name);
+        for (int i = 0; i < asked.size(); i++) {
+            section.add(
+                    line.name(), "nameserver", "n" + i, Upstream.address(asked.get(i), DNS_PORT));
+        }
+        sections.putIfAbsent("resolvers " + name, section.build());
+        return name;
     }
 
     /** The upstream of that name; else the name is that of a server. */

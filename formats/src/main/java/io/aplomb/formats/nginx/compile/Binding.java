@@ -3,7 +3,6 @@ package io.aplomb.formats.nginx.compile;
 import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
-import io.aplomb.model.proxy.KeyPlaces;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,13 +14,16 @@ final class Binding {
     private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
 
     private final String folder;
+    private final SectionDraft global;
     private final Findings findings;
 
     /**
      * @param folder that of the configuration, where relative paths begin; ends with a slash, or is
      *     empty
+     * @param global is told where the keys are
      */
-    Binding(String folder, Findings findings) {
+    Binding(String folder, SectionDraft global, Findings findings) {
+        this.global = global;
         this.folder = folder;
         this.findings = findings;
     }
@@ -51,7 +53,8 @@ final class Binding {
             for (int i = 0; i < own.size(); i++) {
                 String file = absolute(own.get(i).at(0));
                 if (i < keys.size()) {
-                    checkKey(file, keys.get(i).at(0));
+                    Word key = keys.get(i).at(0);
+                    global.add(key, "ssl-key-file", file, absolute(key));
                 }
                 files.add(file);
             }
@@ -64,19 +67,9 @@ final class Binding {
     }
 
     private String absolute(Word path) {
-        return path.text().startsWith("/") ? path.text() : folder + path.text();
-    }
-
-    /** The engine finds keys by itself; it must find the one that is meant. */
-    private void checkKey(String certificate, Word word) throws Refusal {
-        String key = absolute(word);
-        if (!key.equals(certificate) && !KeyPlaces.of(certificate).contains(key)) {
-            throw findings.refuse(
-                    word,
-                    "the key is not looked for there",
-                    "make it known beside its certificate: ln -s %s %s.key"
-                            .formatted(key, certificate));
-        }
+        // With single slashes, as the engine knows the certificate whose key it looks for.
+        return (path.text().startsWith("/") ? path.text() : folder + path.text())
+                .replaceAll("/+", "/");
     }
 
     private void versions(Level level, List<String> words) throws Refusal {
@@ -87,12 +80,22 @@ final class Binding {
         int least = VERSIONS.size();
         int most = -1;
         for (Word word : protocols.arguments()) {
+            // No library of today speaks them, nginx's neither.
+            if (word.is("SSLv2") || word.is("SSLv3")) {
+                continue;
+            }
             int version = VERSIONS.indexOf(word.text());
             if (version < 0) {
                 throw findings.unknown(word, "protocol", word.text(), VERSIONS);
             }
             least = Math.min(least, version);
             most = Math.max(most, version);
+        }
+        if (most < 0) {
+            throw findings.refuse(
+                    protocols.name(),
+                    "no version of TLS is named",
+                    "write: ssl_protocols TLSv1.2 TLSv1.3;");
         }
         words.addAll(List.of("ssl-min-ver", haproxy(least), "ssl-max-ver", haproxy(most)));
     }

@@ -11,14 +11,33 @@ final class Conditions {
 
     private static final List<String> OPERATORS = List.of("=", "!=", "~", "~*", "!~", "!~*");
 
+    private static final String TESTED = "var(txn.tested)";
+
     private Conditions() {}
 
-    /** The guard inside of an {@code if} whose own place has that guard. */
-    static Guard read(Directive block, Guard around, Text text, Findings findings) throws Refusal {
+    /**
+     * @param guard holds, right after the rules that were written, where the condition does
+     * @param text knows the groups of the expression
+     */
+    record Test(Guard guard, Text text) {}
+
+    /** Values are copied before they are compared: one that is missing is then an empty text. */
+    static Test read(
+            Directive block, Guard around, Text text, SectionDraft rules, Findings findings)
+            throws Refusal {
         List<Word> words = withoutBrackets(block, findings);
-        String sample = text.sample(words.getFirst(), findings);
+        Word first = words.getFirst();
+        if (!first.text().startsWith("$")) {
+            throw findings.refuse(
+                    first,
+                    "'%s' is not a variable, and files are not looked for".formatted(first.text()),
+                    "test one variable, such as $host; for files keep a web server");
+        }
+        rules.add(around, first, "http-request", "set-var-fmt(txn.tested)", text.format(first));
         if (words.size() == 1) {
-            return around.and(sample, "-m", "len", "gt", "0").andNot(sample, "-m", "str", "0");
+            return new Test(
+                    around.and(TESTED, "-m", "len", "gt", "0").andNot(TESTED, "-m", "str", "0"),
+                    text);
         }
         Word operator = words.get(1);
         if (words.size() != 3 || !OPERATORS.contains(operator.text())) {
@@ -27,15 +46,22 @@ final class Conditions {
                     "this condition is not understood",
                     "write ($variable OPERATOR text) with one of " + String.join(" ", OPERATORS));
         }
-        String wanted = words.get(2).text();
-        return switch (operator.text()) {
-            case "=" -> around.and(sample, "-m", "str", "--", wanted);
-            case "!=" -> around.andNot(sample, "-m", "str", "--", wanted);
-            case "~" -> around.and(sample, "-m", "reg", "--", wanted);
-            case "~*" -> around.and(sample, "-m", "reg", "-i", "--", wanted);
-            case "!~" -> around.andNot(sample, "-m", "reg", "--", wanted);
-            default -> around.andNot(sample, "-m", "reg", "-i", "--", wanted);
-        };
+        Word wanted = words.get(2);
+        boolean anyCase = operator.text().endsWith("*");
+        String[] match;
+        if (operator.text().endsWith("=")) {
+            rules.add(
+                    around, wanted, "http-request", "set-var-fmt(txn.wanted)", text.format(wanted));
+            match = new String[] {TESTED + ",strcmp(txn.wanted)", "eq", "0"};
+        } else {
+            match = Guard.expression(TESTED, wanted.text(), anyCase);
+        }
+        if (operator.text().startsWith("!")) {
+            return new Test(around.andNot(match), text);
+        }
+        return new Test(
+                around.and(match),
+                operator.is("=") ? text : text.with(Captures.of(TESTED, wanted.text(), anyCase)));
     }
 
     private static List<Word> withoutBrackets(Directive block, Findings findings) throws Refusal {

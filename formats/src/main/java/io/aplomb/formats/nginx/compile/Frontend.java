@@ -1,5 +1,6 @@
 package io.aplomb.formats.nginx.compile;
 
+import io.aplomb.formats.haproxy.compile.FileResolver;
 import io.aplomb.formats.haproxy.syntax.Section;
 import io.aplomb.formats.haproxy.syntax.SectionKind;
 import io.aplomb.formats.nginx.syntax.Directive;
@@ -17,8 +18,9 @@ import java.util.Map;
 final class Frontend {
 
     private static final String SERVER = "var(txn.server)";
-    private static final String PLACE = "var(txn.location)";
-    private static final String PREFIX = "var(txn.prefix)";
+
+    /** How often a request may be sent to another location; nginx allows 10, and sites use 1. */
+    private static final int MAX_SEARCHES_AGAIN = 3;
 
     private final Word at;
     private final List<VirtualServer> servers;
@@ -26,15 +28,19 @@ final class Frontend {
     private final Findings findings;
     private final SectionDraft section;
     private final AccessLog log;
+    private final SectionDraft arrival;
     private final SectionDraft memory;
     private final SectionDraft rules;
     private final Variables variables;
     private final Answers answers;
     private final Rewriting rewriting;
     private final Passing passing;
-    private final LocationRules places;
     private final Limits limits;
     private final Mirroring mirroring;
+    private final LocationChoice choice;
+    private final AnswerHeaders headers;
+    private final Access access;
+    private final FileAnswers files;
 
     /**
      * @param fallback the one that gets requests for names nobody has
@@ -46,15 +52,19 @@ final class Frontend {
         this.findings = site.findings();
         this.section = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.log = new AccessLog(section, site.logFormats(), findings);
+        this.arrival = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.memory = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
-        this.variables = new Variables(memory, site.maps(), findings);
+        this.variables = new Variables(memory, List.of("http-request"), site.maps(), findings);
         this.answers = new Answers(rules, findings);
         this.rewriting = new Rewriting(rules, variables, answers, findings);
         this.passing = new Passing(rules, rules, site.backends(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
         this.limits = site.limits();
-        this.places = new LocationRules(rules, answers, findings);
+        this.choice = new LocationChoice(rules, answers, findings);
+        this.headers = new AnswerHeaders(rules, findings);
+        this.access = new Access(rules, answers, site.users(), findings);
+        this.files = new FileAnswers(site.files(), answers, findings);
     }
 
     /** What all frontends share. */
@@ -63,31 +73,52 @@ final class Frontend {
             Map<String, Directive> maps,
             Map<String, Directive> logFormats,
             Limits limits,
+            UserFiles users,
+            FileResolver files,
             Findings findings) {}
 
     Section build(List<List<String>> binds) {
         section.add(at, "mode", "http");
         findings.each(() -> timeouts(fallback.level()));
-        section.add(at, "option", "http-restrict-req-hdr-names", "delete");
         binds.forEach(bind -> section.add(at, bind));
+        Arrival first = new Arrival(arrival, servers, findings);
+        first.begin(at, variables);
         Text anywhere = new Text(variables, Map.of());
-        findings.each(() -> log.write(fallback.level(), anywhere));
+        variables.offer("server_name", this::nameServers);
+        findings.each(() -> log.write(fallback.level(), anywhere, Map.of()));
         section.add(at, "http-request", "set-var(txn.uri)", "path,path_clean");
-        section.add(at, "http-request", "set-var(txn.host)", "req.hdr(host),host_only");
+        section.add(at, "http-request", "set-var(txn.host)", "req.hdr(host),host_only,rtrim(.)");
         answers.page(Guard.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
         if (servers.size() > 1) {
             chooseServer();
         }
         for (VirtualServer server : servers) {
-            Guard guard =
-                    servers.size() == 1
-                            ? Guard.ALWAYS
-                            : Guard.ALWAYS.and(SERVER, "-m", "int", "" + server.number());
+            Guard guard = guardOf(server);
+            findings.each(() -> first.write(server, guard));
             server(server, guard);
         }
+        section.append(arrival);
         section.append(memory);
         section.append(rules);
         return section.build();
+    }
+
+    /** For the log and for maps, which all servers share. */
+    private void nameServers() {
+        for (VirtualServer server : servers) {
+            memory.add(
+                    guardOf(server),
+                    at,
+                    "http-request",
+                    "set-var-fmt(txn.server_name)",
+                    Text.literal(server.name()));
+        }
+    }
+
+    private Guard guardOf(VirtualServer server) {
+        return servers.size() == 1
+                ? Guard.ALWAYS
+                : Guard.ALWAYS.and(SERVER, "-m", "int", "" + server.number());
     }
 
     private void timeouts(Level level) throws Refusal {
@@ -123,144 +154,99 @@ final class Frontend {
     }
 
     private void choose(Guard guard, Word word, VirtualServer server) {
-        rules.add(
+        arrival.add(
                 guard, word, "http-request", "set-var(txn.server)", "int(" + server.number() + ")");
     }
 
     private void server(VirtualServer server, Guard guard) {
-        Text text = new Text(variables, Map.of("server_name", Text.literal(server.name())));
+        Text text =
+                new Text(variables, Map.of("server_name", Text.literal(server.name())))
+                        .with(server.captures());
         ClientCertificates.demand(server, guard, answers);
-        rewriting.write(server.level(), guard, text, false);
-        List<Location> locations = server.locations();
+        rewriting.ofServer(server.level(), guard, text);
+        List<Location> locations = server.allLocations();
+        List<Location> leading = locations.stream().filter(Rewriting::leadsElsewhere).toList();
         boolean single =
                 locations.size() == 1
+                        && leading.isEmpty()
                         && locations.getFirst().kind().isPrefix()
                         && locations.getFirst().pattern().equals("/");
         if (!single) {
             // Answers of the server block itself, and those that no location is for.
-            places.headers(server.level(), guard.andNot(PLACE, "-m", "found"), text);
-            chooseLocation(server, guard, text);
+            headers.write(server.level(), guard.andNot(LocationChoice.PLACE, "-m", "found"), text);
+            choice.write(server, guard, text);
+        }
+        if (!leading.isEmpty()) {
+            searchAgain(server, leading, guard, text);
         }
         for (Location location : locations) {
-            Guard inside =
-                    single ? guard : Guard.ALWAYS.and(PLACE, "-m", "int", "" + location.number());
+            Guard inside = single ? guard : LocationChoice.inside(location);
             findings.each(() -> mirroring.write(server, location, inside, text));
-            findings.each(() -> location(location, inside, text));
+            findings.each(() -> location(location, inside, Rewriting.inside(location, text)));
         }
     }
 
-    private void chooseLocation(VirtualServer server, Guard guard, Text text) {
-        List<Location> all = server.locations();
-        Guard open = guard.andNot(PLACE, "-m", "found");
-        all.stream()
-                .filter(each -> each.kind() == Location.Kind.EXACT)
-                .forEach(each -> place(open, each, "txn.location"));
-        all.stream()
-                .filter(each -> needsSlash(each))
-                .forEach(each -> findings.each(() -> addSlash(open, each, text)));
-        List<Location> prefixes =
-                all.stream()
-                        .filter(each -> each.kind().isPrefix())
-                        .sorted(Comparator.comparingInt(each -> -each.pattern().length()))
-                        .toList();
-        List<Location> expressions =
-                all.stream().filter(each -> each.kind().isExpression()).toList();
-        if (expressions.isEmpty()) {
-            prefixes.forEach(each -> place(open, each, "txn.location"));
-        } else {
-            Guard unknown = open.andNot(PREFIX, "-m", "found");
-            prefixes.forEach(each -> place(unknown, each, "txn.prefix"));
-            prefixes.stream()
-                    .filter(each -> each.kind() == Location.Kind.PREFERRED)
-                    .forEach(
-                            each ->
-                                    rules.add(
-                                            open.and(PREFIX, "-m", "int", "" + each.number()),
-                                            each.at(),
-                                            "http-request",
-                                            "set-var(txn.location)",
-                                            PREFIX));
-            expressions.forEach(each -> place(open, each, "txn.location"));
-            rules.add(open, server.at(), "http-request", "set-var(txn.location)", PREFIX);
+    /**
+     * Rules know no loops: those of locations that may lead to another are written several times.
+     */
+    private void searchAgain(VirtualServer server, List<Location> leading, Guard guard, Text text) {
+        Guard moved = guard.and(Rewriting.MOVED, "-m", "found");
+        for (int round = 0; round <= MAX_SEARCHES_AGAIN; round++) {
+            if (round > 0) {
+                choice.forget(server, moved);
+                choice.write(server, moved, text);
+                rewriting.beginAgain(server.at(), moved, round);
+            }
+            for (Location location : leading) {
+                Guard inside = LocationChoice.inside(location);
+                Guard due =
+                        round == 0 ? inside : inside.and(Rewriting.ROUND, "-m", "int", "" + round);
+                hide(location, due);
+                rewriting.ofLocation(location, due, Rewriting.inside(location, text));
+            }
         }
-        answers.page(open, server.at(), 404);
+        answers.page(moved, server.at(), 500);
     }
 
-    private void place(Guard guard, Location location, String variable) {
-        List<String> words = new ArrayList<>(List.of(Variables.URI));
-        words.addAll(location.match());
-        rules.add(
-                guard.and(words.toArray(String[]::new)),
-                location.at(),
-                "http-request",
-                "set-var(" + variable + ")",
-                "int(" + location.number() + ")");
-    }
-
-    /** nginx sends {@code /shop} to {@code /shop/} where that is passed to servers. */
-    private static boolean needsSlash(Location location) {
-        String pattern = location.pattern();
-        return location.kind().isPrefix()
-                && pattern.length() > 1
-                && pattern.endsWith("/")
-                && location.pass().isPresent();
-    }
-
-    private void addSlash(Guard open, Location location, Text text) throws Refusal {
-        String path = location.pattern().substring(0, location.pattern().length() - 1);
-        Guard here = open.and(Variables.URI, "-m", "str", "--", path);
-        rules.add(
-                here,
-                location.at(),
-                "http-request",
-                "set-var(txn.location)",
-                "int(" + location.number() + ")");
-        answers.redirect(
-                Guard.ALWAYS
-                        .and(PLACE, "-m", "int", "" + location.number())
-                        .and(Variables.URI, "-m", "str", "--", path),
-                location.at(),
-                text.format(location.at(), location.pattern() + "$is_args$args"),
-                301,
-                text);
-    }
-
-    private void location(Location location, Guard guard, Text around) throws Refusal {
-        Text text =
-                location.kind().isExpression()
-                        ? around.with(
-                                Rewriting.captures(
-                                        location.pattern(),
-                                        location.kind() == Location.Kind.EXPRESSION_ANY_CASE))
-                        : around;
-        places.headers(location.level(), guard, text);
+    private void hide(Location location, Guard guard) {
         if (location.level().one("internal").isPresent()) {
             answers.page(guard.andNot("var(txn.rewritten)", "-m", "found"), location.at(), 404);
         }
-        places.size(location, guard);
-        rewriting.write(location.level(), guard, text, true);
+    }
+
+    private void location(Location location, Guard guard, Text text) throws Refusal {
+        hide(location, guard);
+        access.size(location, guard);
+        if (!Rewriting.leadsElsewhere(location)) {
+            rewriting.ofLocation(location, guard, text);
+        }
         limits.write(location.level(), guard, text, rules);
-        places.access(location.level(), guard);
-        Directive pass = location.pass().orElse(null);
-        if (pass != null) {
-            passing.write(location, pass, guard, text);
-        } else if (!Answers.isAnswered(location.level().own())) {
-            file(location, guard);
+        access.write(location.level(), guard);
+        Guard plain = guard;
+        for (Directive branch : Rewriting.branches(location)) {
+            String number = "" + rewriting.numberOf(branch);
+            pass(location.within(branch), guard.and(Rewriting.BRANCH, "-m", "int", number), text);
+            plain = plain.andNot(Rewriting.BRANCH, "-m", "int", number);
+        }
+        pass(location, plain, text);
+        if (location.pass().isEmpty() && !Answers.isAnswered(location.level().own())) {
+            Guard unpassed = guard;
+            for (Directive branch : Rewriting.branches(location)) {
+                if (location.within(branch).pass().isPresent()) {
+                    unpassed =
+                            unpassed.andNot(
+                                    Rewriting.BRANCH, "-m", "int", "" + rewriting.numberOf(branch));
+                }
+            }
+            files.write(location, unpassed);
         }
     }
 
-    /** One file can be an answer; a folder of them cannot. */
-    private void file(Location location, Guard guard) throws Refusal {
-        String path = ErrorPages.fileOf(location.level(), location.pattern()).orElse("");
-        if (path.isEmpty()) {
-            answers.page(guard, location.at(), 404);
-        } else if (location.kind() == Location.Kind.EXACT) {
-            answers.file(guard, location.at(), path);
-        } else {
-            throw findings.refuse(
-                    location.at(),
-                    "folders of files are not served",
-                    "keep a web server for them and write: proxy_pass http://THERE;");
+    private void pass(Location location, Guard guard, Text text) throws Refusal {
+        headers.write(location.level(), guard, text);
+        Directive pass = location.pass().orElse(null);
+        if (pass != null) {
+            passing.write(location, pass, guard, text);
         }
     }
 }

@@ -31,7 +31,8 @@ record GeneratedFiles(FileResolver files) implements FileResolver {
         }
         int end = BEGIN.length() + STATUS_DIGITS;
         int status = Integer.parseInt(path.substring(BEGIN.length(), end));
-        if (end == path.length()) {
+        // As in nginx, a page that is missing is no reason not to start.
+        if (end == path.length() || files.kind(path.substring(end)) == Kind.ABSENT) {
             return response(status, Answers.page(status));
         }
         return files.read(path.substring(end)) instanceof Content.Octets(Bytes page)

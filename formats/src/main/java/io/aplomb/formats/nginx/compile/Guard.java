@@ -22,6 +22,13 @@ record Guard(List<String> terms) {
         return and("!{", List.of(words));
     }
 
+    /** The words for a sample that a regular expression matches. */
+    static String[] expression(String sample, String expression, boolean anyCase) {
+        return anyCase
+                ? new String[] {sample, "-m", "reg", "-i", "--", expression}
+                : new String[] {sample, "-m", "reg", "--", expression};
+    }
+
     private Guard and(String opening, List<String> words) {
         List<String> all = new ArrayList<>(terms);
         all.add(opening);

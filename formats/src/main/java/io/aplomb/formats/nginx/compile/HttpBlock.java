@@ -1,13 +1,16 @@
 package io.aplomb.formats.nginx.compile;
 
+import io.aplomb.formats.haproxy.compile.FileResolver;
 import io.aplomb.formats.haproxy.syntax.Section;
 import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** {@code http}: its servers by address, its upstreams as backends. */
 final class HttpBlock {
@@ -15,20 +18,30 @@ final class HttpBlock {
     private final Level level;
     private final Binding binding;
     private final Findings findings;
+    private final FileResolver files;
+    private final UserFiles users;
     private int locations;
 
-    HttpBlock(Level level, String folder, Findings findings) {
+    HttpBlock(
+            Level level,
+            String folder,
+            FileResolver files,
+            SectionDraft global,
+            Findings findings) {
+        this.files = files;
+        this.users = new UserFiles(folder, files, findings);
         this.level = level;
-        this.binding = new Binding(folder, findings);
+        this.binding = new Binding(folder, global, findings);
         this.findings = findings;
     }
 
     List<Section> sections() {
-        Backends backends = new Backends(upstreams(level, findings), findings);
-        Map<String, Directive> maps = named("map", 1);
-        Map<String, Directive> logFormats = named("log_format", 0);
+        Backends backends = new Backends(upstreams(level, findings), Set.of(), findings);
+        Map<String, Directive> maps = Maps.of(level);
+        Map<String, Directive> logFormats = AccessLog.formats(level);
         Limits limits = new Limits(zones(), findings);
-        Frontend.Site site = new Frontend.Site(backends, maps, logFormats, limits, findings);
+        Frontend.Site site =
+                new Frontend.Site(backends, maps, logFormats, limits, users, files, findings);
         List<Section> sections = new ArrayList<>();
         for (Shared shared : shared(servers())) {
             String name = shared.binds().getFirst().address().replaceAll("[^A-Za-z0-9_.:-]", "");
@@ -40,24 +53,14 @@ final class HttpBlock {
                             site);
             List<List<String>> binds = new ArrayList<>();
             for (Listen listen : shared.binds()) {
-                findings.each(() -> binds.add(binding.words(listen, shared.servers())));
+                findings.each(() -> binds.add(binding.words(listen, shared.defaultFirst())));
             }
             sections.add(frontend.build(binds));
         }
         sections.addAll(backends.sections());
         sections.addAll(limits.sections());
+        sections.addAll(users.sections());
         return sections;
-    }
-
-    /** The directives of a kind by the argument that names them. */
-    private Map<String, Directive> named(String kind, int argument) {
-        Map<String, Directive> all = new HashMap<>();
-        for (Directive each : level.own()) {
-            if (each.is(kind)) {
-                all.put(each.text(argument).replace("$", ""), each);
-            }
-        }
-        return all;
     }
 
     private Map<String, Directive> zones() {
@@ -112,7 +115,7 @@ final class HttpBlock {
                     each.arguments().forEach(word -> names.addAll(HostName.of(word)));
                 }
                 case "listen" -> listens.add(Listen.read(each, findings));
-                case "location" -> places.add(Location.read(each, ++locations, inside, findings));
+                case "location" -> findings.each(() -> places.add(location(each, inside)));
                 default -> {}
             }
         }
@@ -122,9 +125,29 @@ final class HttpBlock {
         return new VirtualServer(number, block.name(), inside, first, names, listens, places);
     }
 
+    private Location location(Directive block, Level around) throws Refusal {
+        Level inside = around.inside(block);
+        List<Location> nested = new ArrayList<>();
+        for (Directive each : block.inside()) {
+            if (each.is("location")) {
+                nested.add(location(each, inside));
+            }
+        }
+        return Location.read(block, ++locations, inside, nested, findings);
+    }
+
     /** Addresses with the same servers. */
-    private record Shared(
-            List<Listen> binds, List<VirtualServer> servers, VirtualServer fallback) {}
+    private record Shared(List<Listen> binds, List<VirtualServer> servers, VirtualServer fallback) {
+
+        /**
+         * The default server has the certificate for unknown names, and says what may be agreed on.
+         */
+        List<VirtualServer> defaultFirst() {
+            return servers.stream()
+                    .sorted(Comparator.comparing(each -> each.number() != fallback.number()))
+                    .toList();
+        }
+    }
 
     private static List<Shared> shared(List<VirtualServer> servers) {
         Map<String, List<VirtualServer>> byAddress = new LinkedHashMap<>();

@@ -88,6 +88,11 @@ record Listen(
                 case "so_keepalive=", "rcvbuf=", "sndbuf=", "setfib=", "accept_filter=" ->
                         findings.notice(
                                 word, "'%s' has no effect: the system decides".formatted(word));
+                case "udp", "quic" ->
+                        throw findings.refuse(
+                                word,
+                                "only TCP is served",
+                                "remove this line; a virtual_server of keepalived.conf balances UDP");
                 default -> throw findings.unknown(word, "parameter of listen", value, KNOWN);
             }
         }

@@ -3,15 +3,19 @@ package io.aplomb.formats.nginx.compile;
 import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A {@code location} block.
  *
  * @param number it has among all of the configuration, 1 and up
+ * @param nested the locations inside of it
  */
-record Location(int number, Kind kind, String pattern, Word at, Level level) {
+record Location(
+        int number, Kind kind, String pattern, Word at, Level level, List<Location> nested) {
 
     /** Longer ones first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
@@ -34,27 +38,47 @@ record Location(int number, Kind kind, String pattern, Word at, Level level) {
         }
     }
 
+    Location {
+        nested = List.copyOf(nested);
+    }
+
     /** The modifier may stand before the pattern without a blank. */
-    static Location read(Directive block, int number, Level server, Findings findings)
+    static Location read(
+            Directive block, int number, Level given, List<Location> nested, Findings findings)
             throws Refusal {
+        Level level = Grpc.isIn(block) ? Grpc.asProxy(given) : given;
         Word first = block.at(0);
-        Level level = server.inside(block);
         if (block.arguments().size() == 2) {
             Word pattern = block.at(1);
-            return new Location(number, kind(first, findings), pattern.text(), pattern, level);
+            return new Location(
+                    number, kind(first, findings), pattern.text(), pattern, level, nested);
         }
         String text = first.text();
         if (text.startsWith("@")) {
             throw findings.refuse(
-                    first, "named locations are not available", "write the answer in its place");
+                    first,
+                    "named locations are not available",
+                    "write what it does in the location that names it");
         }
         for (String modifier : MODIFIERS) {
             if (text.startsWith(modifier)) {
                 String pattern = text.substring(modifier.length());
-                return new Location(number, kind(modifier), pattern, first, level);
+                return new Location(number, kind(modifier), pattern, first, level, nested);
             }
         }
-        return new Location(number, Kind.PREFIX, text, first, level);
+        return new Location(number, Kind.PREFIX, text, first, level, nested);
+    }
+
+    /** Itself and all locations inside of it. */
+    Stream<Location> withNested() {
+        return Stream.concat(Stream.of(this), nested.stream().flatMap(Location::withNested));
+    }
+
+    /** The same as an {@code if} inside of it has it. */
+    Location within(Directive branch) {
+        List<Directive> own = new ArrayList<>(branch.inside());
+        pass().ifPresent(own::add);
+        return new Location(number, kind, pattern, at, new Level(level, own), List.of());
     }
 
     private static Kind kind(Word modifier, Findings findings) throws Refusal {

@@ -53,7 +53,7 @@ final class Mirroring {
         }
         Passing.Target target =
                 new Passing(copy, copy, backends, findings)
-                        .prepare(mirror, address, Guard.ALWAYS, text);
+                        .prepare(mirror, address, address.text(), Guard.ALWAYS, text);
         String backend = backends.forCopies(target.upstream(), target.treatment(), copy);
         if (location.level().isOn("mirror_request_body", true)) {
             rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY);
@@ -64,7 +64,7 @@ final class Mirroring {
 
     private Location named(Word uri, VirtualServer server) throws Refusal {
         Location mirror =
-                server.locations().stream()
+                server.allLocations().stream()
                         .filter(each -> !each.kind().isExpression() && uri.is(each.pattern()))
                         .min(Comparator.comparing(Location::kind))
                         .filter(each -> each.pass().isPresent())

@@ -12,9 +12,11 @@ import io.aplomb.formats.nginx.NginxFiles;
 import io.aplomb.formats.nginx.keyword.DirectiveCheck;
 import io.aplomb.formats.nginx.syntax.ConfigReader;
 import io.aplomb.formats.nginx.syntax.Directive;
+import io.aplomb.formats.text.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -60,7 +62,7 @@ public final class NginxConfig {
         List<Directive> effective = DirectiveCheck.check(all, diagnostics);
         String first = sources.getFirst().name();
         String folder = first.substring(0, first.lastIndexOf('/') + 1);
-        List<Section> sections = sections(effective, folder, new Findings(diagnostics));
+        List<Section> sections = sections(effective, folder, files, new Findings(diagnostics));
         if (diagnostics.hasErrors()) {
             return new LoadResult(null, diagnostics.all());
         }
@@ -73,27 +75,30 @@ public final class NginxConfig {
 
     /** What stands outside of all blocks may be a piece that {@code http} would include. */
     private static List<Section> sections(
-            List<Directive> directives, String folder, Findings findings) {
+            List<Directive> directives, String folder, NginxFiles files, Findings findings) {
+        if (directives.isEmpty()) {
+            return List.of();
+        }
+        Word first = directives.getFirst().name();
+        SectionDraft global = new SectionDraft(SectionKind.GLOBAL, first, "");
+        global.add(first, "h1-dialect", "rfc");
+        findings.each(() -> HeadSizes.write(directives, global, findings));
         List<Directive> http = new ArrayList<>(directives);
-        List<Section> sections = new ArrayList<>();
+        directives.stream()
+                .filter(each -> each.is("http"))
+                .forEach(each -> http.addAll(each.inside()));
+        List<Section> sections =
+                new ArrayList<>(
+                        new HttpBlock(new Level(null, http), folder, files, global, findings)
+                                .sections());
+        Set<String> taken = Set.copyOf(sections.stream().map(Section::name).toList());
         for (Directive each : directives) {
-            if (each.is("http")) {
-                http.addAll(each.inside());
-            } else if (each.is("stream")) {
-                Level level = new Level(null, each.inside());
-                sections.addAll(new StreamBlock(level, findings).sections());
+            if (each.is("stream")) {
+                sections.addAll(
+                        new StreamBlock(new Level(null, each.inside()), findings).sections(taken));
             }
         }
-        sections.addAll(0, new HttpBlock(new Level(null, http), folder, findings).sections());
-        if (!directives.isEmpty()) {
-            sections.addFirst(global(directives.getFirst()));
-        }
+        sections.addFirst(global.build());
         return sections;
-    }
-
-    private static Section global(Directive first) {
-        SectionDraft global = new SectionDraft(SectionKind.GLOBAL, first.name(), "");
-        global.add(first.name(), "h1-dialect", "rfc");
-        return global.build();
     }
 }

@@ -21,6 +21,7 @@ final class Passing {
     private final SectionDraft rules;
     private final SectionDraft answers;
     private final Backends backends;
+    private final AnswerRewrites rewrites;
     private final Findings findings;
 
     /**
@@ -31,38 +32,61 @@ final class Passing {
         this.rules = rules;
         this.answers = answers;
         this.backends = backends;
+        this.rewrites = new AnswerRewrites(answers, findings);
         this.findings = findings;
     }
 
     void write(Location location, Directive pass, Guard guard, Text around) throws Refusal {
         Word at = pass.at(0);
-        Matcher chosen = WHOLE_VARIABLE.matcher(at.text());
-        if (chosen.matches()) {
-            byVariable(location, at, chosen, guard, around);
-            return;
+        List<Destinations.One> known = Destinations.of(at, location.level(), guard, around);
+        if (known.isEmpty()) {
+            byVariable(location, at, guard, around);
         }
-        Target target = prepare(location, at, guard, around);
-        rules.add(guard, at, "use_backend", backends.use(target.upstream(), target.treatment()));
-        redirects(location, target.address(), guard, target.text());
+        for (Destinations.One each : known) {
+            Target target = prepare(location, at, each.address(), each.guard(), around);
+            rules.add(
+                    each.guard(),
+                    at,
+                    "use_backend",
+                    backends.use(target.upstream(), target.treatment()));
+            if (!Text.hasVariables(at.text())) {
+                rewrites.ownAddress(
+                        location,
+                        target.address().group(),
+                        target.address().group(3),
+                        guard,
+                        target.text());
+            }
+            rewrites.write(location.level(), each.guard(), target.text());
+        }
     }
 
     /** Where a location passes its requests. */
     record Target(Upstream upstream, Treatment treatment, Matcher address, Text text) {}
 
     /** Writes the rules that give a request the form which the servers at an address see. */
-    Target prepare(Location location, Word at, Guard guard, Text around) throws Refusal {
-        Matcher address = ADDRESS.matcher(at.text());
+    Target prepare(Location location, Word at, String written, Guard guard, Text around)
+            throws Refusal {
+        Matcher address = ADDRESS.matcher(written);
         if (!address.matches()) {
             throw findings.refuse(
                     at,
-                    "'%s' is not an address to pass requests to".formatted(at.text()),
+                    "'%s' is not an address to pass requests to".formatted(written),
                     "write such as http://NAME or http://10.0.0.1:8080/path/");
         }
         boolean tls = address.group(1).equals("https");
         String host = address.group(2);
         String socket = host.startsWith("unix:") && host.endsWith(":") ? cutLast(host) : host;
         Upstream upstream = backends.named(at, socket, tls ? 443 : 80);
-        Text text = around.with(Map.of("proxy_host", host, "proxy_port", tls ? "443" : "80"));
+        String port =
+                host.matches(".*:\\d+")
+                        ? host.substring(host.lastIndexOf(':') + 1)
+                        : tls ? "443" : "80";
+        if (Text.hasVariables(at.text()) && !backends.upstreams().containsKey(host)) {
+            upstream = backends.lookedUp(upstream, location.level());
+        }
+        String named = host.startsWith("unix:") ? "localhost" : host;
+        Text text = around.with(Map.of("proxy_host", named, "proxy_port", port));
         path(location, at, address.group(3), guard, text);
         headers(location.level(), at, guard, text);
         ofServers(location.level(), at, guard);
@@ -79,9 +103,11 @@ final class Passing {
     }
 
     /** The variable names an upstream; all of them are made ready. */
-    private void byVariable(Location location, Word at, Matcher address, Guard guard, Text around)
-            throws Refusal {
-        if (backends.upstreams().isEmpty()) {
+    private void byVariable(Location location, Word at, Guard guard, Text around) throws Refusal {
+        Matcher address = WHOLE_VARIABLE.matcher(at.text());
+        if (!address.matches()
+                || address.group(3).startsWith(":")
+                || backends.upstreams().isEmpty()) {
             throw findings.refuse(
                     at,
                     "servers are not looked up by name for each request",
@@ -96,15 +122,16 @@ final class Passing {
         headers(location.level(), at, guard, text);
         ofServers(location.level(), at, guard);
         rules.add(guard, at, "use_backend", name + suffix);
+        rewrites.write(location.level(), guard, text);
     }
 
     /** Without a path the request's own goes on, else the location's part of it is replaced. */
     private void path(Location location, Word at, String given, Guard guard, Text text)
             throws Refusal {
-        if (given.isEmpty() || given.equals("$request_uri")) {
+        if (given.isEmpty()) {
             return;
         }
-        if (Text.hasVariables(given)) {
+        if (Text.hasVariables(at.text())) {
             rules.add(guard, at, "http-request", "set-pathq", text.format(at, given));
             return;
         }
@@ -116,7 +143,12 @@ final class Passing {
         }
         int length = location.pattern().length();
         String rest = "%[" + Variables.URI + ",bytes(" + length + "),path_enc]";
-        rules.add(guard, at, "http-request", "set-path", Text.literal(given) + rest);
+        // A path that the location has changed itself goes on whole.
+        Guard unchanged =
+                Rewriting.mayChangePath(location)
+                        ? guard.andNot(Rewriting.OWN_PATH, "-m", "found")
+                        : guard;
+        rules.add(unchanged, at, "http-request", "set-path", Text.literal(given) + rest);
     }
 
     /** How long servers may be silent, and what clients do not see of their answers. */
@@ -169,52 +201,5 @@ final class Passing {
 
     private static boolean isNamed(Directive header, String name) {
         return header.text(0).toLowerCase(Locale.ROOT).equals(name);
-    }
-
-    /** {@code proxy_redirect}: addresses of the servers in Location fields become the proxy's. */
-    private void redirects(Location location, Matcher address, Guard guard, Text text)
-            throws Refusal {
-        List<Directive> given = location.level().all("proxy_redirect");
-        boolean standard =
-                given.isEmpty() || given.stream().anyMatch(each -> each.text(0).equals("default"));
-        if (standard && !location.kind().isExpression() && !Text.hasVariables(address.group())) {
-            boolean hasPath = !address.group(3).isEmpty();
-            replaceLocation(
-                    location.at(),
-                    hasPath ? address.group() : address.group() + "/",
-                    hasPath ? location.pattern() : "/",
-                    guard,
-                    text);
-        }
-        for (Directive each : given) {
-            if (each.arguments().size() == 2) {
-                if (each.text(0).startsWith("~")
-                        || Text.hasVariables(each.text(0) + each.text(1))) {
-                    throw findings.refuse(
-                            each.at(0),
-                            "only plain texts are replaced here",
-                            "write the addresses");
-                }
-                replaceLocation(each.at(0), each.text(0), each.text(1), guard, text);
-            }
-        }
-    }
-
-    private void replaceLocation(Word at, String from, String to, Guard guard, Text text)
-            throws Refusal {
-        // What is replaced by a path becomes a whole address, as in nginx.
-        String begun =
-                to.startsWith("/")
-                        ? text.formatAfterwards(at, "$scheme://$host$redirect_port")
-                        : "";
-        String begin = "^" + from.replaceAll("([^A-Za-z0-9/_:-])", "\\\\$1") + "(.*)$";
-        answers.add(
-                guard,
-                at,
-                "http-response",
-                "replace-header",
-                "Location",
-                begin,
-                begun + Text.literal(to) + "\\1");
     }
 }

@@ -6,6 +6,9 @@ import io.aplomb.formats.text.Word;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The directives that nginx runs in their order before anything else of a block: {@code return},
@@ -13,12 +16,26 @@ import java.util.Map;
  */
 final class Rewriting {
 
+    /** Set when the path has changed so that its location is to be looked for again. */
+    static final String MOVED = "var(txn.moved)";
+
+    /** How often that has been done. */
+    static final String ROUND = "var(txn.round)";
+
+    /** The number of the last {@code if} of the location that held; its directives count. */
+    static final String BRANCH = "var(txn.branch)";
+
+    /** Set when {@code break} ended a location's directives after the path was changed. */
+    static final String OWN_PATH = "var(txn.own_path)";
+
+    private static final Set<String> OF_CONTENT = Set.of("add_header", "expires", "proxy_pass");
     private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
 
     private final SectionDraft rules;
     private final Variables variables;
     private final Answers answers;
     private final Findings findings;
+    private final Map<Directive, Integer> numbers = new HashMap<>();
 
     Rewriting(SectionDraft rules, Variables variables, Answers answers, Findings findings) {
         this.rules = rules;
@@ -27,17 +44,79 @@ final class Rewriting {
         this.findings = findings;
     }
 
-    /**
-     * One block's.
-     *
-     * @param inLocation where a changed path would have nginx look for a location once more
-     */
-    void write(Level level, Guard guard, Text text, boolean inLocation) {
-        // Set when the rest of the block's directives are to be passed over.
-        String stop = inLocation ? "txn.stop_location" : "txn.stop_server";
-        run(level.own(), new Site(level, guard, text, stop, inLocation));
+    void ofServer(Level level, Guard guard, Text text) {
+        run(level.own(), new Site(level, guard, text, "txn.stop_server", false));
     }
 
+    void ofLocation(Location location, Guard guard, Text text) {
+        Level level = location.level();
+        if (location.kind().isExpression() && mayChangePath(location)) {
+            rules.add(guard, location.at(), "http-request", "set-var(txn.matched)", Variables.URI);
+        }
+        run(level.own(), new Site(level, guard, text, "txn.stop_location", true));
+    }
+
+    /** The text with the groups of a location's expression, in the path that it matched. */
+    static Text inside(Location location, Text around) {
+        if (!location.kind().isExpression()) {
+            return around;
+        }
+        String path = mayChangePath(location) ? "var(txn.matched)" : Variables.URI;
+        return around.with(
+                Captures.of(
+                        path,
+                        location.pattern(),
+                        location.kind() == Location.Kind.EXPRESSION_ANY_CASE));
+    }
+
+    /** Forgets what the location did that a request has left. */
+    void beginAgain(Word at, Guard moved, int round) {
+        rules.add(moved, at, "http-request", "set-var(txn.round)", "int(" + round + ")");
+        for (String name : List.of("stop_location", "branch", "moved")) {
+            rules.add(moved, at, "http-request", "unset-var(txn." + name + ")");
+        }
+    }
+
+    /** Whether a location may change the path and have nginx look for a location once more. */
+    static boolean leadsElsewhere(Location location) {
+        return has(location, each -> changesPath(each) && !each.text(2).equals("break"));
+    }
+
+    static boolean mayChangePath(Location location) {
+        return has(location, Rewriting::changesPath);
+    }
+
+    private static boolean has(Location location, Predicate<Directive> wanted) {
+        return location.level().own().stream()
+                .flatMap(each -> each.is("if") ? each.inside().stream() : Stream.of(each))
+                .anyMatch(wanted);
+    }
+
+    private static boolean changesPath(Directive directive) {
+        return directive.is("rewrite")
+                && !directive.text(1).matches("(?:https?://|\\$scheme).*")
+                && !Set.of("redirect", "permanent").contains(directive.text(2));
+    }
+
+    /** The {@code if} blocks of a location that say something else of the answer than it does. */
+    static List<Directive> branches(Location location) {
+        return location.level().own().stream()
+                .filter(each -> each.is("if"))
+                .filter(
+                        each ->
+                                each.inside().stream()
+                                        .anyMatch(it -> OF_CONTENT.contains(it.name().text())))
+                .toList();
+    }
+
+    /** What {@link #BRANCH} is after that {@code if} held. */
+    int numberOf(Directive branch) {
+        return numbers.computeIfAbsent(branch, _ -> numbers.size() + 1);
+    }
+
+    /**
+     * @param stop set when the rest of the block's directives are to be passed over
+     */
     private record Site(Level level, Guard guard, Text text, String stop, boolean inLocation) {
         Site within(Guard inner) {
             return new Site(level, inner, text, stop, inLocation);
@@ -66,13 +145,33 @@ final class Rewriting {
             case "return" -> answers.write(directive, site.level(), site.guard(), site.text());
             case "rewrite" -> rewrite(directive, site);
             case "set" -> set(directive, site);
-            case "break" -> stop(directive.name(), site.guard(), site);
-            case "if" -> {
-                Guard inside = Conditions.read(directive, site.guard(), site.text(), findings);
-                run(directive.inside(), site.within(inside));
+            case "break" -> {
+                if (site.inLocation()) {
+                    keep(directive.name(), site.guard().and(MOVED, "-m", "found"));
+                }
+                stop(directive.name(), site.guard(), site);
             }
+            case "if" -> branch(directive, site);
             default -> {}
         }
+    }
+
+    /** The condition is looked at once: what is inside may change what it tests. */
+    private void branch(Directive block, Site site) throws Refusal {
+        Word at = block.name();
+        String number = "" + numberOf(block);
+        Conditions.Test test = Conditions.read(block, site.guard(), site.text(), rules, findings);
+        String held = site.inLocation() ? "txn.branch" : "txn.server_branch";
+        rules.add(test.guard(), at, "http-request", "set-var(" + held + ")", "int(" + number + ")");
+        Guard inside = site.guard().and("var(" + held + ")", "-m", "int", number);
+        run(
+                block.inside(),
+                new Site(site.level(), inside, test.text(), site.stop(), site.inLocation()));
+    }
+
+    private void keep(Word at, Guard changed) {
+        rules.add(changed, at, "http-request", "set-var(txn.own_path)", "int(1)");
+        rules.add(changed, at, "http-request", "unset-var(txn.moved)");
     }
 
     private void stop(Word at, Guard guard, Site site) {
@@ -97,23 +196,22 @@ final class Rewriting {
         if (!flag.isEmpty() && !FLAGS.contains(flag)) {
             throw findings.unknown(directive.at(2), "flag", flag, FLAGS);
         }
-        Text text = site.text().with(captures(expression.text(), false));
+        Text text = site.text().with(Captures.of(Variables.URI, expression.text(), false));
         Guard matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
-        boolean elsewhere = replacement.text().matches("(?:https?://|\\$scheme).*");
-        if (elsewhere || flag.equals("redirect") || flag.equals("permanent")) {
+        if (!changesPath(directive)) {
             int status = flag.equals("permanent") ? 301 : 302;
             answers.redirect(matching, replacement, target(replacement, text), status, text);
             return;
         }
-        if (site.inLocation() && !flag.equals("break")) {
-            throw findings.refuse(
-                    directive.name(),
-                    "a path changed in a location is not looked up again",
-                    "end the line with 'break', or move it into the server block");
-        }
         change(matching, replacement, text);
+        Guard changed = Guard.ALWAYS.and("var(txn.next)", "-m", "found");
+        if (site.inLocation() && flag.equals("break")) {
+            keep(replacement, changed);
+        } else if (site.inLocation()) {
+            rules.add(changed, replacement, "http-request", "set-var(txn.moved)", "int(1)");
+        }
         if (!flag.isEmpty()) {
-            stop(replacement, Guard.ALWAYS.and("var(txn.next)", "-m", "found"), site);
+            stop(replacement, changed, site);
         }
         rules.add(replacement, "http-request", "unset-var(txn.next)");
     }
@@ -149,19 +247,5 @@ final class Rewriting {
         rules.add(changed, replacement, "http-request", "set-path", "%[" + next + ",path_enc]");
         rules.add(changed, replacement, "http-request", "set-var(txn.uri)", next);
         rules.add(changed, replacement, "http-request", "set-var(txn.rewritten)", "int(1)");
-    }
-
-    /** {@code $1} and its kin of an expression that matches the path. */
-    static Map<String, String> captures(String expression, boolean anyCase) {
-        Map<String, String> formats = new HashMap<>();
-        int groups = (int) expression.chars().filter(c -> c == '(').count();
-        String whole = Text.quoted("^.*?(?:" + expression + ").*$");
-        for (int group = 1; group <= Math.min(9, groups); group++) {
-            formats.put(
-                    Integer.toString(group),
-                    "%%[%s,regsub(%s,'\\%d'%s)]"
-                            .formatted(Variables.URI, whole, group, anyCase ? ",i" : ""));
-        }
-        return formats;
     }
 }

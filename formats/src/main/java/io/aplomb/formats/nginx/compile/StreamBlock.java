@@ -8,9 +8,12 @@ import io.aplomb.formats.text.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** {@code stream}: connections passed on as they are. */
 final class StreamBlock {
+
+    private static final long PREREAD_TIMEOUT_MS = 30_000;
 
     private final Level level;
     private final Findings findings;
@@ -20,8 +23,11 @@ final class StreamBlock {
         this.findings = findings;
     }
 
-    List<Section> sections() {
-        Backends backends = new Backends(HttpBlock.upstreams(level, findings), findings);
+    /**
+     * @param taken names of the sections there are
+     */
+    List<Section> sections(Set<String> taken) {
+        Backends backends = new Backends(HttpBlock.upstreams(level, findings), taken, findings);
         List<Section> sections = new ArrayList<>();
         for (Directive each : level.own()) {
             if (each.is("server")) {
@@ -60,18 +66,53 @@ final class StreamBlock {
             }
             section.add(listen.at(), bind);
         }
-        Upstream upstream = backends.named(at, at.text(), 0);
-        Word key = upstream.hashKey();
-        if (key != null) {
-            SectionDraft memory = new SectionDraft(SectionKind.FRONTEND, at, name);
-            Text text = new Text(new Variables(memory, Map.of(), findings), Map.of());
-            String sample = text.sample(key, findings);
-            section.add(at, "tcp-request", "content", "set-var(txn.hash_key)", sample);
-        }
-        section.add(
-                at,
-                "default_backend",
-                backends.use(upstream, Treatment.ofStream(inside, findings)));
+        route(inside, at, section, backends);
         return section.build();
+    }
+
+    private void route(Level inside, Word at, SectionDraft section, Backends backends)
+            throws Refusal {
+        for (Access.Denial each : Access.denials(inside, Guard.ALWAYS)) {
+            section.add(each.guard(), each.at(), "tcp-request", "content", "reject");
+        }
+        if (inside.isOn("ssl_preread", false)) {
+            long waitMs = inside.timeMs("preread_timeout", PREREAD_TIMEOUT_MS, findings);
+            section.add(at, "tcp-request", "inspect-delay", waitMs + "ms");
+            // The condition is undecided, and so holds up all further rules, until the hello is
+            // whole.
+            section.add(
+                    Guard.ALWAYS.and("req.ssl_hello_type", "1"),
+                    at,
+                    "tcp-request",
+                    "content",
+                    "set-var(txn.hello)",
+                    "int(1)");
+        }
+        List<String> phase = List.of("tcp-request", "content");
+        Text text = new Text(new Variables(section, phase, Maps.of(level), findings), Map.of());
+        // A session has no status of its own here.
+        new AccessLog(section, AccessLog.formats(level), findings)
+                .write(inside, text, Map.of("status", "-"));
+        List<Destinations.One> all = Destinations.ofStream(at, inside, text, findings);
+        Treatment treatment = Treatment.ofStream(inside, findings);
+        for (Destinations.One each : all) {
+            Upstream upstream = backends.named(at, each.address(), 0);
+            Word key = upstream.hashKey();
+            if (key != null) {
+                section.add(
+                        each.guard(),
+                        at,
+                        "tcp-request",
+                        "content",
+                        "set-var-fmt(txn.hash_key)",
+                        text.format(key));
+            }
+            String backend = backends.use(upstream, treatment);
+            section.add(
+                    each.guard(),
+                    at,
+                    each.guard().equals(Guard.ALWAYS) ? "default_backend" : "use_backend",
+                    backend);
+        }
     }
 }

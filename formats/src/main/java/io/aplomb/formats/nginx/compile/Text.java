@@ -33,6 +33,19 @@ final class Text {
         return new Text(variables, all);
     }
 
+    /** Finds the variables of a text; {@link #name} tells which each is. */
+    static Matcher variablesIn(String text) {
+        return VARIABLE.matcher(text);
+    }
+
+    static String name(Matcher variable) {
+        return variable.group(1) == null ? variable.group(2) : variable.group(1);
+    }
+
+    Variables variables() {
+        return variables;
+    }
+
     static boolean hasVariables(String text) {
         return VARIABLE.matcher(text).find();
     }
@@ -63,7 +76,7 @@ final class Text {
         int end = 0;
         while (variable.find()) {
             format.append(literal(text.substring(end, variable.start())));
-            String name = variable.group(1) == null ? variable.group(2) : variable.group(1);
+            String name = name(variable);
             String known = here.get(name);
             if (known != null) {
                 format.append(known);
@@ -77,19 +90,6 @@ final class Text {
             end = variable.end();
         }
         return format.append(literal(text.substring(end))).toString();
-    }
-
-    /** The sample of a word that is one variable and nothing else. */
-    String sample(Word word, Findings findings) throws Refusal {
-        Matcher variable = VARIABLE.matcher(word.text());
-        if (!variable.matches()) {
-            throw findings.refuse(
-                    word,
-                    "'%s' is not a variable".formatted(word.text()),
-                    "write one variable, such as $host");
-        }
-        String name = variable.group(1) == null ? variable.group(2) : variable.group(1);
-        return variables.sample(word, name);
     }
 
     /** A text that stands for itself in a format. */

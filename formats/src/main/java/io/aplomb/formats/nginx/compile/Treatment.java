@@ -109,12 +109,12 @@ record Treatment(
                                 header ->
                                         header.text(0).equalsIgnoreCase("connection")
                                                 && header.text(1).isEmpty());
-        return new Treatment(
-                true,
-                lines,
-                tls ? tlsOptions(level, findings) : List.of(),
-                next ? tries(level, findings) : 1,
-                keeps);
+        List<String> options = new ArrayList<>(tls ? tlsOptions(level, findings) : List.of());
+        if (Grpc.isSpoken(level)) {
+            options.addAll(List.of(tls ? "alpn" : "proto", "h2"));
+            keeps = true;
+        }
+        return new Treatment(true, lines, options, next ? tries(level, findings) : 1, keeps);
     }
 
     /**
@@ -245,11 +245,20 @@ record Treatment(
                                         .map(Word::text)
                                         .filter(type -> !type.equals("text/html"))
                                         .forEach(types::add));
-        lines.add(types);
+        if (!types.contains("*")) {
+            lines.add(types);
+        }
     }
 
     private static List<String> tlsOptions(Level level, Findings findings) throws Refusal {
         List<String> options = new ArrayList<>(List.of("ssl"));
+        String name = level.value("proxy_ssl_name").map(Word::text).orElse("$proxy_host");
+        if (!name.equals("$proxy_host") && Text.hasVariables(name)) {
+            throw findings.refuse(
+                    level.value("proxy_ssl_name").orElseThrow(),
+                    "the name is the same for all requests",
+                    "write the name itself");
+        }
         if (level.isOn("proxy_ssl_verify", false)) {
             Word authority =
                     level.value("proxy_ssl_trusted_certificate")
@@ -260,7 +269,7 @@ record Treatment(
                                                     "it is not said who signs the certificates",
                                                     "write: proxy_ssl_trusted_certificate FILE;"));
             options.addAll(List.of("verify", "required", "ca-file", authority.text()));
-            options.addAll(List.of("verifyhost", "$proxy_host"));
+            options.addAll(List.of("verifyhost", name));
             options.addAll(
                     List.of(
                             "verify-depth",
@@ -269,7 +278,7 @@ record Treatment(
             options.addAll(List.of("verify", "none"));
         }
         if (level.isOn("proxy_ssl_server_name", false)) {
-            options.addAll(List.of("sni", "str($proxy_host)"));
+            options.addAll(List.of("sni", "str(" + name + ")"));
         }
         return options;
     }

@@ -7,14 +7,15 @@ import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * nginx's variables as samples of a request. What a rule may change before it is used, such as a
@@ -25,11 +26,26 @@ final class Variables {
     /** Where the decoded path is kept, with dots and doubled slashes resolved. */
     static final String URI = "var(txn.uri)";
 
+    /** Converters that write milliseconds as seconds with three decimals. */
+    static final String SECONDS = "regsub(^,000),regsub('^0*([0-9]+)([0-9]{3})$','\\1.\\2')";
+
+    private static final String ISO_8601 = "ltime(%Y-%m-%dT%H:%M:%S%z),regsub('(..)$',':\\1')";
+
     private static final Map<String, String> PLAIN =
             Map.ofEntries(
                     entry("host", "var(txn.host)"),
                     entry("remote_addr", "src"),
-                    entry("realip_remote_addr", "src"),
+                    entry("realip_remote_addr", "fc_src"),
+                    entry("https", "ssl_fc,iif(on,)"),
+                    entry("remote_user", "http_auth_user"),
+                    entry("content_type", "req.fhdr(content-type)"),
+                    entry("content_length", "req.fhdr(content-length)"),
+                    entry("msec", "date(0,ms)," + SECONDS),
+                    entry("time_iso8601", "date," + ISO_8601),
+                    entry("ssl_preread_server_name", "req.ssl_sni"),
+                    // There is neither early data nor a cache.
+                    entry("ssl_early_data", "str()"),
+                    entry("upstream_cache_status", "str()"),
                     entry("binary_remote_addr", "src"),
                     entry("remote_port", "src_port"),
                     entry("server_addr", "dst"),
@@ -53,6 +69,7 @@ final class Variables {
     private static final Map<String, String> REMEMBERED =
             Map.of(
                     "request_uri", "pathq",
+                    "http_x_forwarded_for", "req.fhdr_list(x-forwarded-for)",
                     "request_id", "uuid,regsub(-,,g)");
 
     /** A format for the client's certificate in PEM (RFC 7468), percent-encoded. */
@@ -67,7 +84,7 @@ final class Variables {
                     List.of(
                             List.of("%[src]"),
                             List.of(
-                                    "%[req.fhdr(x-forwarded-for)], %[src]",
+                                    "%[req.fhdr_list(x-forwarded-for)], %[src]",
                                     "if", "{", "req.fhdr_cnt(x-forwarded-for)", "gt", "0", "}")),
                     "is_args",
                     List.of(
@@ -91,26 +108,52 @@ final class Variables {
                             failed("20", "unable to get local issuer certificate")),
                     "ssl_client_escaped_cert",
                     List.of(List.of(""), List.of(ESCAPED_PEM, "if", "{", "ssl_c_used", "}")),
+                    "proxy_protocol_addr",
+                    List.of(List.of(""), List.of("%[src]", "if", "{", "fc_rcvd_proxy", "}")),
                     "server_protocol",
                     List.of(List.of("HTTP/%[req.ver]")));
 
     private final SectionDraft memory;
+    private final List<String> phase;
     private final Findings findings;
     private final Set<String> remembered = new HashSet<>();
     private final Map<String, String> own = new HashMap<>();
     private final Map<String, Directive> maps;
+    private final Map<String, Runnable> offered = new HashMap<>();
+    private boolean underscores;
 
     /**
      * @param memory gets the rules that remember values
-     * @param maps {@code map} blocks by the names of the variables they make
+     * @param phase the words that such rules begin with
+     * @param maps {@code map} and {@code geo} blocks by the names of the variables they make
      */
-    Variables(SectionDraft memory, Map<String, Directive> maps, Findings findings) {
+    Variables(
+            SectionDraft memory,
+            List<String> phase,
+            Map<String, Directive> maps,
+            Findings findings) {
+        this.phase = phase;
         this.memory = memory;
         this.maps = maps;
         this.findings = findings;
     }
 
-    /** A variable of the configuration ({@code set}, {@code map}): the sample that reads it. */
+    /** Says that headers with underscores in their names have been let in, the others removed. */
+    void readUnderscores() {
+        underscores = true;
+    }
+
+    /** A variable whose rules, which set {@code txn.NAME}, are written if it is used. */
+    void offer(String name, Runnable rules) {
+        offered.put(name, rules);
+    }
+
+    /** The block that makes a variable, if one does. */
+    Optional<Directive> map(String name) {
+        return Optional.ofNullable(maps.get(name));
+    }
+
+    /** A variable of the configuration ({@code set}): the sample that reads it. */
     String define(String name) {
         return own.computeIfAbsent(name, _ -> "var(" + place(name) + ")");
     }
@@ -127,14 +170,24 @@ final class Variables {
      */
     String sample(Word at, String name) throws Refusal {
         String defined = own.get(name);
-        if (defined != null) {
+        if (defined != null && !maps.containsKey(name)) {
             return defined;
         }
         Directive map = maps.get(name);
         if (map != null) {
-            String sample = define(name);
-            map(map, name);
+            String sample = "var(" + place(name) + ")";
+            if (remembered.add("map " + name)) {
+                new Maps(memory, phase, findings)
+                        .write(map, place(name), new Text(this, Map.of()), own.keySet());
+            }
             return sample;
+        }
+        Runnable rules = offered.get(name);
+        if (rules != null) {
+            if (remembered.add(name)) {
+                rules.run();
+            }
+            return "var(txn." + name + ")";
         }
         String plain = PLAIN.get(name);
         if (plain != null) {
@@ -148,7 +201,7 @@ final class Variables {
         }
         String dashed = name.toLowerCase(Locale.ROOT).replace('_', '-');
         if (name.startsWith("http_")) {
-            return remember(at, name, "req.fhdr(" + dashed.substring(5) + ")");
+            return header(at, name, dashed.substring(5));
         }
         if (name.startsWith("cookie_")) {
             return remember(at, name, "req.cook(" + name.substring(7) + ")");
@@ -179,45 +232,23 @@ final class Variables {
         return all;
     }
 
-    /** {@code map}: an equal text, else the first expression that matches, else the default. */
-    private void map(Directive map, String name) throws Refusal {
-        Text text = new Text(this, Map.of());
-        String from = text.sample(map.at(0), findings);
-        Guard open = Guard.ALWAYS.andNot(define(name), "-m", "found");
-        List<Directive> entries = new ArrayList<>(map.inside());
-        entries.sort(Comparator.comparingInt(Variables::rank));
-        for (Directive entry : entries) {
-            String key = entry.name().text();
-            Guard guard =
-                    switch (rank(entry)) {
-                        case 0 ->
-                                key.isEmpty()
-                                        ? open.andNot(from, "-m", "len", "gt", "0")
-                                        : open.and(from, "-m", "str", "-i", "--", unmasked(key));
-                        case 1 ->
-                                key.startsWith("~*")
-                                        ? open.and(from, "-m", "reg", "-i", "--", key.substring(2))
-                                        : open.and(from, "-m", "reg", "--", key.substring(1));
-                        default -> open;
-                    };
-            Word value = entry.at(0);
-            String format = text.format(value);
-            memory.add(guard, value, "http-request", "set-var-fmt(" + place(name) + ")", format);
+    /** Where {@code underscores_in_headers} lets them in, they stand for dashes. */
+    private String header(Word at, String name, String field) {
+        boolean known = remembered.contains(name);
+        String sample = remember(at, name, "req.fhdr(" + field + ")");
+        if (!known && underscores && field.contains("-")) {
+            String other = "req.fhdr(" + field.replace('-', '_') + ")";
+            memory.add(at, "http-request", "set-var(txn." + name + ",ifnotset)", other);
         }
-    }
-
-    /** A backslash keeps a word from being taken for one with a meaning. */
-    private static String unmasked(String key) {
-        return key.startsWith("\\") ? key.substring(1) : key;
-    }
-
-    private static int rank(Directive entry) {
-        return entry.is("default") ? 2 : entry.name().text().startsWith("~") ? 1 : 0;
+        return sample;
     }
 
     private String remember(Word at, String name, String sample) {
         if (remembered.add(name)) {
-            memory.add(at, "http-request", "set-var(txn." + name + ")", sample);
+            memory.add(
+                    at,
+                    Stream.concat(phase.stream(), Stream.of("set-var(txn." + name + ")", sample))
+                            .toList());
         }
         return "var(txn." + name + ")";
     }

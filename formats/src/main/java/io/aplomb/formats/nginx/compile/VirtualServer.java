@@ -2,6 +2,7 @@ package io.aplomb.formats.nginx.compile;
 
 import io.aplomb.formats.text.Word;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A {@code server} block of {@code http}.
@@ -22,5 +23,19 @@ record VirtualServer(
         names = List.copyOf(names);
         listens = List.copyOf(listens);
         locations = List.copyOf(locations);
+    }
+
+    /** The groups of the expression among its names, if it has just one. */
+    Map<String, String> captures() {
+        List<HostName> expressions =
+                names.stream().filter(each -> each.rank() == HostName.Rank.EXPRESSION).toList();
+        return expressions.size() == 1
+                ? Captures.of("var(txn.host)", expressions.getFirst().words().getLast(), true)
+                : Map.of();
+    }
+
+    /** Its locations and those inside of them. */
+    List<Location> allLocations() {
+        return locations.stream().flatMap(Location::withNested).toList();
     }
 }

@@ -44,7 +44,13 @@ public final class CompatibilityPage {
             Tests put the same requests to nginx 1.22 and to Aplomb, with the same configurations:
             status, headers, the chosen server and what it sees are the same. What differs:
 
-            - folders of files are not served: such locations are refused, with their place;
+            - folders of files are not served: such locations are refused, with their place. Debian's
+              welcome page is one: remove `sites-enabled/default`;
+            - requests are logged to syslog or standard output, not to files;
+            - certbot's certificates and lines work, but its renewals with `--nginx` or `--webroot` need
+              a web server. Renew with `--standalone --http-01-port 8402`, and pass
+              `/.well-known/acme-challenge/` to that port. Renewed files are taken over by themselves;
+            - a certificate is chosen by the names in it, else it is that of the default server;
             - servers are asked with HTTP/1.1, where nginx 1.22 uses 1.0 unless told otherwise;
             - names of headers that a rule sets are in small letters;
             - answers have no `Server` header, and pages of errors look otherwise;

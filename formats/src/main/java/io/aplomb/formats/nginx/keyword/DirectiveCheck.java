@@ -125,7 +125,7 @@ public final class DirectiveCheck {
 
     private static boolean isBlock(Rule rule) {
         return switch (rule.name()) {
-            case "events", "http", "stream", "upstream", "location", "if", "map" -> true;
+            case "events", "http", "stream", "upstream", "location", "if", "map", "geo" -> true;
             case "server" ->
                     !rule.places().contains(Place.UPSTREAM)
                             && !rule.places().contains(Place.STREAM_UPSTREAM);

@@ -98,7 +98,7 @@ class NginxConfigTest {
     }
 
     @Test
-    void load_keyWhereTheEngineFindsIt_isTaken() {
+    void load_key_isLookedForWhereItIsSaidToBe() {
         Map<String, String> files = Map.of("/etc/nginx/certs/a.crt", "");
 
         ProxyConfig config = valid(secured("private/a.key"), files);
@@ -110,8 +110,64 @@ class NginxConfigTest {
                                         .map(TlsServer.Source::path)
                                         .toList())
                 .containsExactly(List.of("/etc/nginx/certs/a.crt"));
-        assertThat(load(secured("/keys/b.key"), files).diagnostics().toString())
-                .contains("ln -s /keys/b.key /etc/nginx/certs/a.crt.key");
+        assertThat(config.global().tls().search().keyPlaces("/etc/nginx/certs/a.crt"))
+                .containsExactly("/etc/nginx/private/a.key");
+    }
+
+    @Test
+    void load_defaultServer_hasTheFirstCertificate() {
+        ProxyConfig config =
+                valid(
+                        """
+                server { listen 443 ssl; ssl_certificate a; return 204; }
+                server { listen 443 ssl default_server; ssl_certificate b; return 204; }
+                """,
+                        Map.of("/etc/nginx/a", "", "/etc/nginx/b", ""));
+
+        assertThat(Objects.requireNonNull(config.proxies().getFirst().frontend()).binds())
+                .flatExtracting(bind -> Objects.requireNonNull(bind.tls()).sources())
+                .extracting(TlsServer.Source::path)
+                .containsExactly("/etc/nginx/b", "/etc/nginx/a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "proxy_buffer_size 4k, 16384",
+        "large_client_header_buffers 4 8k, 33792",
+        "proxy_buffer_size 1m, 65536"
+    })
+    void load_sizeOfHeads_growsAsAskedUpToABound(String line, int bytes) {
+        ProxyConfig config = valid("server { %s; return 204; }".formatted(line), Map.of());
+
+        assertThat(config.global().tuning().bufferSizeBytes()).isEqualTo(bytes);
+    }
+
+    @Test
+    void load_passwordThatCannotBeChecked_isRefused() {
+        String text =
+                "server { auth_basic a; auth_basic_user_file users; location / { proxy_pass http://10.0.0.1; } }";
+
+        assertThat(
+                        load(text, Map.of("/etc/nginx/users", "ann:$2y$05$abc"))
+                                .diagnostics()
+                                .toString())
+                .contains("the password of 'ann' is of a kind that cannot be checked");
+    }
+
+    @Test
+    void load_singleFilesThatAreMissing_areNoMistake() {
+        String text =
+                """
+                server {
+                    root /srv;
+                    error_page 502 /50x.html;
+                    location = /50x.html { root html; }
+                    location = /favicon.ico { }
+                    location / { proxy_pass http://10.0.0.1; }
+                }
+                """;
+
+        assertThat(errors(text)).isEmpty();
     }
 
     @Test
