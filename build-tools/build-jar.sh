@@ -1,12 +1,17 @@
 # Builds app/target/aplomb.jar for the launcher, and the start-up cache beside it. Sourced by ./aplomb; plain sh.
 
-# How the program is run. The serial collector starts fastest and holds least (docs/launcher.md); the cache is trained
-# with the same options, or it would not fit. The JDK's own methods (java.*, jdk.*) are compiled later than usual: most
-# that are hot during a start are never needed again, and those of the data path are compiled with their callers.
+# How the program is run; the cache is trained with the same options, or it would not fit. The JDK's own methods (java.*,
+# jdk.*) are compiled later than usual: most that are hot during a start are never needed again, and those of the data path
+# are compiled with their callers.
 jvm_options='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
-  -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
+  -XX:+UseCompactObjectHeaders -Xms16m -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8
   -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,j*.*,5.0
   -Dio.netty.leakDetection.level=disabled -Dio.netty.jfr.enabled=false'
+
+# The serial collector holds least, but lets what has grown old lie until the heap is at its limit, and then stops all to
+# clear it. The proxy's connections do grow old; G1 clears them beside the traffic (docs/performance.md).
+usual_collector='-XX:+UseSerialGC'
+proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX:GCTimeRatio=4'
 
 # jar_is_old HOME JAR: the jar is missing, or a source that makes it is newer. Reads names and times only.
 jar_is_old() {
@@ -91,8 +96,9 @@ train_cache() {
   rm -rf "$training" "${2%.jar}.aot"
   mkdir -p "$training"
   # shellcheck disable=SC2086 # a list of options
-  (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$1/bin/java" $jvm_options "-XX:AOTCacheOutput=${2%.jar}.aot" \
-    -jar "$2" proxy -W -S unix@master -f "$folder/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
+  (cd "$training" && APLOMB_EVENTS=events APLOMB_RUN=run exec "$1/bin/java" $jvm_options $proxy_collector \
+    "-XX:AOTCacheOutput=${2%.jar}.aot" -jar "$2" \
+    proxy -W -S unix@master -f "$folder/../../build-tools/training.cfg" -p pid) >"$training/log" 2>&1 </dev/null &
   run=$!
   seconds=0
   while kill -0 "$run" 2>/dev/null && [ "$seconds" -lt 120 ]; do # a busy computer

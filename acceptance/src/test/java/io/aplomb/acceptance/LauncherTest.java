@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** ./aplomb as a user calls it. */
 @Timeout(300)
@@ -116,13 +118,30 @@ class LauncherTest {
     void javaOptions_ofTheUser_reachTheJavaMachine() throws Exception {
         Result result =
                 run(
-                        Map.of(
-                                "APLOMB_JAVA_OPTS",
-                                "-XX:+UseParallelGC -XX:-UseSerialGC -XshowSettings:properties"),
+                        Map.of("APLOMB_JAVA_OPTS", "-XshowSettings:properties"),
                         LAUNCHER.toString(),
                         "proxy",
                         "-v");
         assertThat(result.err()).contains("Property settings:");
+        assertThat(result.exitCode()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "proxy, -v, '', G1",
+        "completion, bash, '', Serial",
+        "proxy, -v, -XX:+UseSerialGC, Serial",
+        "completion, bash, -XX:+UseParallelGC, Parallel"
+    })
+    void collector_unlessTheUserNamesOne_suitsTheCommand(
+            String command, String option, String options, String collector) throws Exception {
+        Result result =
+                run(
+                        Map.of("APLOMB_JAVA_OPTS", options + " -Xlog:gc"),
+                        LAUNCHER.toString(),
+                        command,
+                        option);
+        assertThat(result.out()).contains("Using " + collector);
         assertThat(result.exitCode()).isZero();
     }
 
