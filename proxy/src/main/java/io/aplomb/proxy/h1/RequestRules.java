@@ -106,6 +106,8 @@ final class RequestRules implements BufferedBodies {
         Verdict verdict = content(stream.frontendConfig());
         if (verdict.goesOn()) {
             countOnce(Counter.REQUESTS);
+            // Not before: a client that is rejected for its rate gets in again when that has sunk.
+            stream.tables().requestArrived();
             verdict = buffering();
         }
         return verdict.goesOn() ? RequestPhases.frontend(stream) : verdict;
@@ -138,10 +140,13 @@ final class RequestRules implements BufferedBodies {
     }
 
     private Verdict content(Proxy proxy) {
-        ContentRules.Outcome outcome =
-                contentDone || proxy.rules().tcpRequestContent().isEmpty()
-                        ? ContentRules.Outcome.PASS
-                        : ContentRules.onRequest(proxy, stream, patienceMs(proxy.rules()));
+        ContentRules.Outcome outcome = ContentRules.Outcome.PASS;
+        if (!contentDone && !proxy.rules().tcpRequestContent().isEmpty()) {
+            outcome = ContentRules.onRequest(proxy, stream, patienceMs(proxy.rules()));
+            if (inBackend && outcome == ContentRules.Outcome.PASS) {
+                stream.tables().backendInspected();
+            }
+        }
         contentDone = outcome != ContentRules.Outcome.PAUSE;
         return switch (outcome) {
             case PASS -> Plain.CONTINUE;

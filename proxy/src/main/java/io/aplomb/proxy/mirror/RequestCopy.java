@@ -97,6 +97,7 @@ public final class RequestCopy {
             return false;
         }
         stream.requestArrived();
+        stream.tables().requestArrived();
         if (request.majorVersion() == 2) {
             head.useOriginForm();
         }

@@ -9,6 +9,7 @@ import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.stream.RuleState;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.stream.Termination;
+import io.aplomb.proxy.stream.TrackedCounters.Origin;
 import io.aplomb.sample.acl.Condition;
 import io.aplomb.sample.facts.Payload;
 import java.util.List;
@@ -188,7 +189,7 @@ public final class HttpRules {
             }
             case HttpAction.SetTimeout timeout -> SideEffects.timeout(stream, timeout);
             case HttpAction.Track(int counter, var key, var table) ->
-                    SideEffects.track(stream, counter, key, table, proxy.name(), false);
+                    SideEffects.track(stream, counter, key, table, proxy.name(), Origin.HTTP);
             case HttpAction.IncrementCounter(int counter, int gpc) ->
                     SideEffects.increment(stream, counter, gpc);
             case HttpAction.SetTag(int counter, var expression, long value) ->

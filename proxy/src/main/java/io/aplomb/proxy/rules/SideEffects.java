@@ -9,6 +9,7 @@ import io.aplomb.proxy.names.ConfiguredNames;
 import io.aplomb.proxy.stream.RulePause;
 import io.aplomb.proxy.stream.SocketMarks;
 import io.aplomb.proxy.stream.Stream;
+import io.aplomb.proxy.stream.TrackedCounters.Origin;
 import io.aplomb.proxy.stream.TrackingTable;
 import io.aplomb.sample.SampleExpression;
 import io.aplomb.sample.SampleType;
@@ -75,11 +76,11 @@ final class SideEffects {
             SampleExpression key,
             @Nullable String tableName,
             String proxyName,
-            boolean ofSession) {
+            Origin origin) {
         TrackingTable table = stream.world().table(tableName == null ? proxyName : tableName);
         Value value = table == null ? null : key.evaluate(stream);
         if (table != null && value != null) {
-            stream.tables().track(counter, value, table, ofSession);
+            stream.tables().track(counter, value, table, origin);
         }
     }
 

@@ -8,6 +8,7 @@ import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.stream.Termination.Cause;
 import io.aplomb.proxy.stream.Termination.Phase;
+import io.aplomb.proxy.stream.TrackedCounters.Origin;
 import io.aplomb.sample.SampleExpression;
 import io.aplomb.sample.acl.Condition;
 import io.aplomb.sample.acl.Outcome;
@@ -183,7 +184,13 @@ public final class TcpRules {
             }
             case TcpAction.Track(int counter, var key, var table) -> {
                 boolean ofSession = layer == Layer.CONNECTION || layer == Layer.SESSION;
-                SideEffects.track(stream, counter, key, table, proxy.name(), ofSession);
+                SideEffects.track(
+                        stream,
+                        counter,
+                        key,
+                        table,
+                        proxy.name(),
+                        ofSession ? Origin.SESSION : Origin.CONTENT);
             }
             case TcpAction.IncrementCounter(int counter, int gpc) ->
                     SideEffects.increment(stream, counter, gpc);

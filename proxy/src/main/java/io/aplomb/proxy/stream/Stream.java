@@ -201,7 +201,6 @@ public final class Stream implements SampleContext {
         if (request.targetOffset() != received) {
             captures.normalized(request, logged);
         }
-        session.tracked().requestArrived();
         timers.requestDone(world.monotonicNs());
     }
 

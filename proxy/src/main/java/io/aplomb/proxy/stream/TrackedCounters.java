@@ -30,9 +30,22 @@ public final class TrackedCounters implements StickTables {
         this.world = world;
     }
 
+    /** The kind of rule that begins to track. */
+    public enum Origin {
+        /** {@code tcp-request connection} and {@code session}: it lasts for the connection. */
+        SESSION,
+        /** {@code tcp-request content}: a request counts once these rules have let it pass. */
+        CONTENT,
+        HTTP
+    }
+
     /** Who ends the tracking. */
     private enum Owner {
         REQUEST,
+        /**
+         * The request, in the content rules of its backend: the frontend has counted it already.
+         */
+        BACKEND,
         SESSION,
         /** The connection, of which this stream is one of several. */
         CARRIER
@@ -81,12 +94,8 @@ public final class TrackedCounters implements StickTables {
         return new Slot(slot.key, table, entry, slot.owner);
     }
 
-    /**
-     * Begins to track a key, if the slot is free.
-     *
-     * @param ofSession whether it lasts for the connection
-     */
-    public void track(int index, Value key, TrackingTable table, boolean ofSession) {
+    /** Begins to track a key, if the slot is free. */
+    public void track(int index, Value key, TrackingTable table, Origin origin) {
         if (slot(index) != null) {
             return;
         }
@@ -97,10 +106,16 @@ public final class TrackedCounters implements StickTables {
         if (index >= slots.length) {
             slots = Arrays.copyOf(slots, index + 1);
         }
-        slots[index] = new Slot(key, table, entry, ofSession ? Owner.SESSION : Owner.REQUEST);
+        Owner owner =
+                switch (origin) {
+                    case SESSION -> Owner.SESSION;
+                    case CONTENT -> requestCounted ? Owner.BACKEND : Owner.REQUEST;
+                    case HTTP -> Owner.REQUEST;
+                };
+        slots[index] = new Slot(key, table, entry, owner);
         table.count(entry, TableDataType.CONN_CNT, 1);
         table.count(entry, TableDataType.CONN_CUR, 1);
-        if (requestCounted) {
+        if (requestCounted && owner != Owner.BACKEND) {
             table.count(entry, TableDataType.HTTP_REQ_CNT, 1);
         }
         if (outcome != null) {
@@ -143,7 +158,16 @@ public final class TrackedCounters implements StickTables {
         count(TableDataType.SESS_CNT, 1);
     }
 
-    /** An HTTP request came; what begins to be tracked on it counts it too. */
+    /** The content rules of the backend have let the request pass: what they track counts it. */
+    public void backendInspected() {
+        for (Slot slot : slots) {
+            if (slot != null && slot.owner == Owner.BACKEND) {
+                slot.table.count(slot.entry, TableDataType.HTTP_REQ_CNT, 1);
+            }
+        }
+    }
+
+    /** An HTTP request came; what HTTP rules begin to track on it counts it too. */
     public void requestArrived() {
         if (!requestCounted) {
             requestCounted = true;
@@ -179,7 +203,8 @@ public final class TrackedCounters implements StickTables {
     private void release(boolean all) {
         for (int i = 0; i < slots.length; i++) {
             Slot slot = slots[i];
-            if (slot != null && (all || slot.owner == Owner.REQUEST)) {
+            if (slot != null
+                    && (all || slot.owner == Owner.REQUEST || slot.owner == Owner.BACKEND)) {
                 if (slot.owner != Owner.CARRIER) {
                     slot.release();
                 }

@@ -164,6 +164,7 @@ final class Playback {
             open = false;
             return "";
         }
+        stream.tables().requestArrived();
         Verdict verdict = RequestPhases.frontend(stream);
         if (!verdict.goesOn()) {
             return ended(verdict, mayKeep);
