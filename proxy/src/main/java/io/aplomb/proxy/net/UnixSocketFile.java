@@ -52,7 +52,7 @@ final class UnixSocketFile {
     /**
      * Makes room for the name to bind.
      *
-     * @throws IOException when something that is no socket has the path
+     * @throws IOException when a directory or a link has the path
      */
     UnixSocketFile(String path) throws IOException {
         this.path = Path.of(path);
@@ -60,7 +60,8 @@ final class UnixSocketFile {
         this.bound = Path.of(beside + ".tmp");
         this.former = Path.of(beside + ".bak");
         if (Files.exists(this.path, LinkOption.NOFOLLOW_LINKS)
-                && !attributes(this.path).isOther()) {
+                && !attributes(this.path).isOther()
+                && !attributes(this.path).isRegularFile()) {
             throw new IOException("the file exists and is not a socket");
         }
         Files.deleteIfExists(bound);
@@ -140,9 +141,22 @@ final class UnixSocketFile {
 
     /** Takes the path; the socket that had it can get it back by {@link #takeBack}. */
     void publish() throws IOException {
+        displaceFile();
         keepFormer();
         Files.move(bound, path, StandardCopyOption.ATOMIC_MOVE);
         published = true;
+    }
+
+    /**
+     * {@code socat stdio PATH} makes a file where it finds no socket, so a script that asks while
+     * the proxy is down must not keep it from starting. HAProxy deletes the file.
+     */
+    private void displaceFile() throws IOException {
+        if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+            Path aside = Path.of(path + ".displaced");
+            Files.move(path, aside, StandardCopyOption.REPLACE_EXISTING);
+            LOG.warn("{} was a file and no socket: it is now {}", path, aside);
+        }
     }
 
     private void keepFormer() throws IOException {

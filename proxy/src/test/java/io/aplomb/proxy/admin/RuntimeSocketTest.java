@@ -82,12 +82,20 @@ class RuntimeSocketTest {
     }
 
     @Test
-    void unixSocket_onAFileThatIsNone_isRefused() throws Exception {
-        Path path = Files.writeString(directory.resolve("notes.txt"), "keep me");
+    void unixSocket_onAFile_putsItAside() throws Exception {
+        Path path = Files.writeString(directory.resolve("admin.sock"), "keep me");
+        open(path.toString(), 10_000);
+        assertThat(ask(path, "show version\n")).isEqualTo("2.6.12\n\n");
+        assertThat(directory.resolve("admin.sock.displaced")).hasContent("keep me");
+    }
+
+    @Test
+    void unixSocket_onADirectory_isRefused() throws Exception {
+        Path path = Files.createDirectory(directory.resolve("notes"));
         assertThatThrownBy(() -> opened(path.toString(), 10_000))
                 .isInstanceOf(BindFailure.class)
                 .hasMessageEndingWith("the file exists and is not a socket");
-        assertThat(path).hasContent("keep me");
+        assertThat(path).isDirectory();
     }
 
     @Test
