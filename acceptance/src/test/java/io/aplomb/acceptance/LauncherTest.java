@@ -229,9 +229,11 @@ class LauncherTest {
                             .formatted(listener));
         }
         try {
-            while (!Files.readString(name).equals("haproxy\n")) {
+            // What pidof goes by.
+            while (!Files.readString(name.resolveSibling("cmdline")).startsWith("haproxy ")) {
                 Thread.onSpinWait();
             }
+            assertThat(name).content().isEqualTo("haproxy\n");
             SocketChannel.open(UnixDomainSocketAddress.of(listener)).close();
         } finally {
             proxy.destroy();
