@@ -99,7 +99,7 @@ class MasterModeTest {
                         "uid 65534\n gid 65534\nfrontend tls\n bind 127.0.0.1:%d ssl crt %s crt %s crt %s"
                                 .formatted(Ports.free(), secret, hidden, closed),
                         "-W -S DIR/master");
-        Path config = chmod(folder.resolve("0.cfg"), "rw-r--r--");
+        Path config = chmod(folder.resolve("0.cfg"), "rw-------");
         awaitSocket("master");
         Patience.await(
                 "root is given up",
@@ -108,10 +108,20 @@ class MasterModeTest {
 
         assertThat(ask("master", "reload"))
                 .startsWith("Success=1")
-                .contains(hidden + " stays as it was")
-                .doesNotContain(secret + " stays");
+                .contains(hidden + " is still the file")
+                .doesNotContain(secret + " is still");
 
-        Files.writeString(secret, Files.readString(pem) + "\n");
+        for (Path written : List.of(hidden, secret)) {
+            Files.writeString(written, "no certificate");
+            assertThat(ask("master", "reload"))
+                    .startsWith("Success=0")
+                    .contains(written.toString());
+            Files.writeString(written, Files.readString(pem) + "\n");
+            assertThat(ask("master", "reload")).startsWith("Success=1");
+        }
+
+        Files.delete(secret);
+        chmod(Files.copy(pem, secret), "rw-------");
         assertThat(ask("master", "reload"))
                 .startsWith("Success=0")
                 .contains(secret + " has changed since the start");

@@ -73,7 +73,7 @@ public final class HaproxyProgram implements ProxyProgram {
         for (Path file : setup.files()) {
             try {
                 byte[] given = instead.get(file.toAbsolutePath());
-                byte[] octets = given == null ? Files.readAllBytes(file) : given;
+                byte[] octets = given == null ? read(file) : given;
                 sources.add(
                         new ConfigSource(
                                 file.toString(), new String(octets, StandardCharsets.ISO_8859_1)));
@@ -116,11 +116,16 @@ public final class HaproxyProgram implements ProxyProgram {
                 result.diagnostics().stream().map(HaproxyProgram::notice).toList());
     }
 
+    /** Where it cannot be seen whether the file was replaced, a reload must not seem to succeed. */
+    private static byte[] read(Path file) throws IOException {
+        return Files.exists(file) ? StartupFiles.bytes(file) : Files.readAllBytes(file);
+    }
+
     private static Notice unchecked(Path file) {
         return new Notice(
                 Severity.WARNING,
                 file
-                        + " stays as it was at the start: the 'user' of the process may not enter its directory. If it has changed, restart.");
+                        + " is still the file of the start: the 'user' of the process may not enter its directory. If another file has taken its name, restart.");
     }
 
     private static boolean lacksMaster(Setup setup, ProxyConfig config) {
@@ -345,6 +350,7 @@ public final class HaproxyProgram implements ProxyProgram {
 
         private List<Notice> dropPrivileges() throws StartException {
             try {
+                StartupFiles.holdOpen();
                 Optional<String> remarks = Privileges.drop(identity(process));
                 StartupFiles.seal();
                 if (process.limits().dumpable()) {
