@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Addresses of lines, as far as they can be listened on or connected to. */
 final class Addresses {
 
-    /** Sockets one {@code bind} line may open by a port range. */
-    private static final int MAX_RANGE_PORTS = 4_096;
+    /** Sockets one {@code bind} line may open by a port range: all dynamic ports of RFC 6335. */
+    private static final int MAX_RANGE_PORTS = 16_384;
 
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
 

@@ -126,12 +126,12 @@ final class BackendDirectives {
         server.position = at.position();
     }
 
-    private static void address(Line line, ServerDraft server, Word word) throws Refusal {
+    private void address(Line line, ServerDraft server, Word word) throws Refusal {
         Address address = Addresses.server(line, word);
         boolean inet =
                 address.endpoint() instanceof EndpointSpec.Inet
                         || address.endpoint() instanceof EndpointSpec.Host;
-        server.endpoint = address.endpoint();
+        server.endpoint = Jail.server(load, address.endpoint());
         server.addressAt = word;
         server.usesClientPort = inet && address.ports() != Address.Ports.ONE;
         server.portOffset = address.offset();

@@ -56,6 +56,7 @@ final class Compiler {
 
     @Nullable ProxyConfig compile(ConfigTree tree) {
         ConfigTree effective = KeywordCheck.check(tree, KeywordTable.standard(), diagnostics);
+        Jail.read(tree, load);
         return compileEffective(effective);
     }
 

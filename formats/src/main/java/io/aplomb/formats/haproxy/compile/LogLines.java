@@ -119,7 +119,7 @@ final class LogLines {
         return socket(line, word);
     }
 
-    private static Destination socket(Line line, Word word) throws Refusal {
+    private Destination socket(Line line, Word word) throws Refusal {
         Address address = Addresses.log(line, word);
         if (address.endpoint() instanceof EndpointSpec.Descriptor(int number)) {
             return new Destination.Descriptor(number);
@@ -128,7 +128,8 @@ final class LogLines {
                 address.ports() == Address.Ports.NONE
                         ? Addresses.withPort(address.endpoint(), SYSLOG_PORT)
                         : address.endpoint();
-        return new Destination.Socket(endpoint, address.transport() == Address.Transport.STREAM);
+        return new Destination.Socket(
+                Jail.logger(load, endpoint), address.transport() == Address.Transport.STREAM);
     }
 
     private static int facility(Line line) throws Refusal {

@@ -121,7 +121,7 @@ final class LogSectionReader {
     private void receiver(Line line, RingDraft ring) throws Refusal {
         String name = line.text("a name");
         Word address = line.take("an address such as 192.0.2.1:514");
-        EndpointSpec endpoint = Addresses.log(line, address).endpoint();
+        EndpointSpec endpoint = Jail.logger(load, Addresses.log(line, address).endpoint());
         boolean octetCounting = false;
         String serverName = null;
         ServerDraft server = new ServerDraft();

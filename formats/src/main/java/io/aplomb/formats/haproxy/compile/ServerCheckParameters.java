@@ -14,7 +14,9 @@ import java.util.Map;
 final class ServerCheckParameters {
 
     private static final int MAX_PORT = 65_535;
-    private static final int MAX_COUNT = 1_000_000;
+
+    /** {@code rise 99999999} is how a server is kept from coming back. Rise and fall are added. */
+    private static final int MAX_COUNT = Integer.MAX_VALUE / 2;
 
     private static final Map<String, ServerCheck.Observe> OBSERVE =
             Map.of(

@@ -1,18 +1,24 @@
 package io.aplomb.formats.haproxy.compile;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.aplomb.formats.haproxy.syntax.ConfigSource;
+import io.aplomb.model.net.EndpointSpec;
+import io.aplomb.model.proxy.LogTarget;
 import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.model.proxy.Server;
 import io.aplomb.model.proxy.ServerName;
 import io.aplomb.sample.Octets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a configuration takes from the process, and gives back to the system. */
 class SurroundingsTest {
@@ -62,12 +68,49 @@ class SurroundingsTest {
         assertThat(requireNonNull(server.naming()).first()).endsWith(new ServerName.First.Later());
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/jail /jail/dev/log /dev/log, /jail/app.sock, /jail/dev/log",
+        "/jail /dev/log, /jail/app.sock, /dev/log",
+        "/jail, /jail/app.sock, /jail/dev/log",
+        "/elsewhere, /app.sock, /dev/log"
+    })
+    void chroot_leadsTheSocketsOfServersAndLoggersInside(String there, String server, String log) {
+        ProxyConfig config =
+                load(
+                        Stream.of(there.split(" ")).collect(toMap(path -> path, _ -> "")),
+                        "host",
+                        "global\nlog /dev/log local0\nchroot /jail\nbackend b\nserver s /app.sock\n");
+
+        assertThat(requireNonNull(config.proxies().getFirst().backend()).servers())
+                .extracting(Server::endpoint)
+                .containsExactly(new EndpointSpec.Unix(server));
+        assertThat(config.global().logTargets().getFirst().destination())
+                .isEqualTo(new LogTarget.Destination.Socket(new EndpointSpec.Unix(log), false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "global\nlua-prepend-path /lua/?.lua\nssl-mode-async\n",
+                "backend no-failback\nserver s 127.0.0.1:1 check rise 99999999\n",
+                "listen passive-ftp\nbind :50000-60000\n"
+            })
+    void lines_ofCommonRecipes_load(String text) {
+        assertThatNoException().isThrownBy(() -> load("host", text));
+    }
+
     private static ProxyConfig load(String peer, String text, String... flags) {
+        return load(Map.of(), peer, text, flags);
+    }
+
+    private static ProxyConfig load(
+            Map<String, String> files, String peer, String text, String... flags) {
         return requireNonNull(
                 HaproxyConfig.load(
                                 List.of(new ConfigSource("f", Octets.encodeUtf8(text))),
                                 Map.of("NAME", "é"),
-                                new MemoryFiles(Map.of()),
+                                new MemoryFiles(files),
                                 new LoadOptions("host", peer, 0, 0, List.of(flags)))
                         .config());
     }
