@@ -2,8 +2,12 @@ package io.aplomb.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.proxy.h2.Frames;
+import io.aplomb.proxy.runtime.Counter;
+import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.Wire;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +71,26 @@ class ClientsInTurnTest {
                     () -> table(proxy));
             assertThat(table(proxy)).contains("key=192.0.2.2 use=1 exp=0 conn_cur=1");
             assertThat(stays.ask()).endsWith(inShop("192.0.2.2", 3));
+        }
+    }
+
+    @Test
+    void malformedRequest_afterAnothersBody_countsNothingOfThat() {
+        String front = "frontend f\nbind 127.0.0.1:1\noption http-buffer-request\n";
+        try (RunningProxy proxy = RunningProxy.start(front);
+                Wire first = proxy.connect("f")) {
+            first.send(Frames.PREFACE + Frames.post(1, "/"));
+            first.send(Frames.frame(Frames.DATA, Frames.END_STREAM, 1, "body"));
+            assertThat(proxy.nextLog()).startsWith("503");
+            Frames.await(first, Frames.DATA);
+            Counters counters = proxy.frontend("f").counters();
+            long before = counters.sum(Counter.BYTES_IN);
+
+            try (Wire second = proxy.connect("f")) {
+                assertThat(second.send("?\r\n\r\n").readHead()).startsWith("HTTP/1.1 400");
+            }
+            assertThat(proxy.nextLog()).startsWith("400");
+            assertThat(counters.sum(Counter.BYTES_IN)).isEqualTo(before);
         }
     }
 

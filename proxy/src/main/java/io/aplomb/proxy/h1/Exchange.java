@@ -108,6 +108,8 @@ final class Exchange implements Dispatch.Owner {
     /** Between two requests: the next one is this client's. */
     void lendTo(ClientConnection borrower) {
         client = borrower;
+        // A request that is refused at its head begins no body, and would count the last one's.
+        upload.begin(BodyKind.NONE, 0, Compliance.STRICT);
     }
 
     /** Whether nothing is left of its last request that another client could meet. */
