@@ -9,6 +9,7 @@ import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.proxy.admin.Liveness;
 import io.aplomb.proxy.admin.SessionDirectory;
 import io.aplomb.proxy.h1.ServerPool;
+import io.aplomb.proxy.h1.SpareExchanges;
 import io.aplomb.proxy.net.Admission;
 import io.aplomb.proxy.net.BindFailure;
 import io.aplomb.proxy.net.Connections;
@@ -312,6 +313,9 @@ public final class ProxyEngine {
         open = List.copyOf(listeners.values());
         old.proxies().retire();
         closeIdleServers(old);
+        for (SessionContext context : next.contexts()) {
+            context.loop().execute(() -> SpareExchanges.followReload(context));
+        }
         cutOutdated(firstNew);
         endLeftovers(old.proxies());
     }

@@ -7,8 +7,10 @@ import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.Counters;
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +93,42 @@ class ClientsInTurnTest {
             }
             assertThat(proxy.nextLog()).startsWith("400");
             assertThat(counters.sum(Counter.BYTES_IN)).isEqualTo(before);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void formerConfiguration_ofALoopThatGetsNoMoreRequests_isFreed(boolean answeredLate)
+            throws Exception {
+        try (var origin = ScriptedServer.listening()) {
+            String relay =
+                    "listen shop\nbind 127.0.0.1:%d\nserver s 127.0.0.1:%d\n"
+                            .formatted(shop, origin.port());
+            try (var proxy = ServerUnderTest.onOneLoop(relay)) {
+                var former = new WeakReference<>(proxy.server().engine().proxies());
+                try (var client = new KeptClient(shop, true, false)) {
+                    client.send();
+                    Wire server = origin.accept();
+                    server.readHead();
+                    if (answeredLate) {
+                        proxy.reload(relay);
+                    }
+                    server.send("HTTP/1.0 200 OK\r\ncontent-length: 2\r\n\r\nok");
+                    assertThat(client.read()).isEqualTo("ok");
+                }
+                if (!answeredLate) {
+                    proxy.reload(relay);
+                }
+
+                Patience.await(
+                        "it is collected",
+                        100,
+                        () -> {
+                            System.gc();
+                            return former.refersTo(null);
+                        },
+                        () -> "it is still there");
+            }
         }
     }
 

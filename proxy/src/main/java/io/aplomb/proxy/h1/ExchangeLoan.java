@@ -79,7 +79,7 @@ final class ExchangeLoan {
             if (!reset) {
                 spare.stream().resetForNextRequest();
             }
-            spares().keep(spare, client.entrance());
+            spares().keep(spare);
         }
     }
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only an exchange that ended in order comes back, and not before the end of the round: what
  * ended it is still on the stack, and may yet speak to its client. For the loop's own thread.
  */
-final class SpareExchanges {
+public final class SpareExchanges {
 
     /** Some 3 MB. What a burst has made beyond that is left to the collector. */
     private static final int MAX_SPARE = 512;
@@ -28,7 +28,7 @@ final class SpareExchanges {
     private final Deque<ExchangeLoan> finished = new ArrayDeque<>();
     private final Runnable reclaim = this::reclaim;
 
-    /** The configuration of all that are spare. */
+    /** The configuration of all that are spare: the first, or that of the last reload. */
     private @Nullable SessionContext context;
 
     private SpareExchanges(Loop loop) {
@@ -60,11 +60,9 @@ final class SpareExchanges {
         }
     }
 
-    /** Takes one back from a client of that entrance. Those of former configurations go. */
-    void keep(Exchange exchange, Entrance entrance) {
-        if (exchange.session() != context && entrance.newest() == entrance) {
-            spare.forEach(Exchange::dispose);
-            spare.clear();
+    /** Takes one back. Those of former configurations go. */
+    void keep(Exchange exchange) {
+        if (context == null) {
             context = exchange.session();
         }
         if (exchange.session() == context && spare.size() < MAX_SPARE) {
@@ -72,5 +70,16 @@ final class SpareExchanges {
         } else {
             exchange.dispose();
         }
+    }
+
+    /**
+     * A reload has put that context in force. A loop without requests would else keep the former
+     * configuration, with its maps and caches.
+     */
+    public static void followReload(SessionContext newest) {
+        SpareExchanges own = of(newest);
+        own.spare.forEach(Exchange::dispose);
+        own.spare.clear();
+        own.context = newest;
     }
 }
