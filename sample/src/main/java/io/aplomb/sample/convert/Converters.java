@@ -51,6 +51,7 @@ public final class Converters {
         TextConverters.register(table);
         ListConverters.register(table);
         UrlConverters.register(table);
+        ClientAddresses.register(table);
         BinaryConverters.register(table);
         HashConverters.register(table);
         CryptoConverters.register(table);

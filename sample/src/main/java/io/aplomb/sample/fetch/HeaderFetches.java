@@ -165,7 +165,9 @@ final class HeaderFetches {
                         });
     }
 
-    /** Lines of one name are one list (RFC 9110 section 5.3). */
+    /**
+     * Lines of one name are one list (RFC 9110 section 5.3; for cookies RFC 9113 section 8.2.3).
+     */
     private static void list(FetchTable table) {
         table.fetch("req.fhdr_list")
                 .takes(NAME)
@@ -173,15 +175,18 @@ final class HeaderFetches {
                 .compiledBy(
                         arguments -> {
                             FieldName field = fieldName(arguments);
+                            String separator =
+                                    arguments.text(0, "").equalsIgnoreCase("cookie") ? "; " : ", ";
                             return context -> {
                                 HttpHead head = Direction.REQUEST.head(context);
-                                return head == null ? null : joined(head, field);
+                                return head == null ? null : joined(head, field, separator);
                             };
                         });
     }
 
-    private static @Nullable Value joined(HttpHead head, @Nullable FieldName field) {
-        StringJoiner all = new StringJoiner(", ");
+    private static @Nullable Value joined(
+            HttpHead head, @Nullable FieldName field, String separator) {
+        StringJoiner all = new StringJoiner(separator);
         var _ =
                 HeaderValues.any(
                         head,
