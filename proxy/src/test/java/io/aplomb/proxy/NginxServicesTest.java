@@ -118,6 +118,75 @@ class NginxServicesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "grpc, grpcs, a.test, HTTP/2.0 a.test",
+        "grpc, grpcs, other.test, 502",
+        "proxy, https, a.test, HTTP/1.1 a.test"
+    })
+    void sslName_isSentAndVerified_alsoInsideOfAnIf(
+            String kind, String scheme, String name, String answer) throws Exception {
+        try (var _ =
+                ServerUnderTest.ofNginx(
+                        """
+                        server {
+                            listen 127.0.0.1:%1$d ssl http2;
+                            ssl_certificate %2$sa.pem;
+                            %3$s_ssl_verify on;
+                            %3$s_ssl_trusted_certificate %2$sca.crt;
+                            %3$s_ssl_server_name on;
+                            %3$s_ssl_name %5$s;
+                            %3$s_set_header X-Passed 1;
+                            if ($http_x_passed) { return 200 "$server_protocol $ssl_server_name"; }
+                            location / {
+                                if ($host) { add_header X-If 1; }
+                                %3$s_pass %4$s://127.0.0.1:%1$d;
+                            }
+                        }
+                        """
+                                .formatted(port, PKI, kind, scheme, name))) {
+            assertThat(curl()).contains(answer);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, 10.0.0.1", "192.0.2.1, 127.0.0.1"})
+    void proxyHeader_isBelievedOfTrustedNeighboursOnly(String trusted, String client)
+            throws Exception {
+        try (var _ =
+                        ServerUnderTest.ofNginx(
+                                """
+                                server {
+                                    listen 127.0.0.1:%d proxy_protocol;
+                                    set_real_ip_from %s;
+                                    real_ip_header proxy_protocol;
+                                    return 200 "$remote_addr $proxy_protocol_addr";
+                                }
+                                """
+                                        .formatted(port, trusted));
+                Wire wire = ScriptedClient.connect(port)) {
+            wire.send("PROXY TCP4 10.0.0.1 10.0.0.2 1 2\r\n" + get("/"));
+
+            assertThat(wire.readMessage()).endsWith(client + " 10.0.0.1");
+        }
+    }
+
+    @Test
+    void requestWithoutHost_goesToTheNamelessServer_unlessItsTargetNamesOne() throws Exception {
+        try (var _ =
+                        ServerUnderTest.ofNginx(
+                                """
+                                server { listen 127.0.0.1:%1$d; server_name a; return 200 a; }
+                                server { listen 127.0.0.1:%1$d; server_name ""; return 410; }
+                                """
+                                        .formatted(port));
+                Wire plain = ScriptedClient.connect(port);
+                Wire named = ScriptedClient.connect(port)) {
+            assertThat(plain.send("GET / HTTP/1.0\r\n\r\n").readHead()).contains(" 410 ");
+            assertThat(named.send("GET http://a/ HTTP/1.0\r\n\r\n").readHead()).contains(" 400 ");
+        }
+    }
+
     @Test
     void clientCertificate_isDemandedByTheServerThatTheRequestNames() throws Exception {
         String own = ServerUnderTest.certificate("self-pkcs8.pem");

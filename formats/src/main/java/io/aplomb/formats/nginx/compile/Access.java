@@ -50,6 +50,8 @@ final class Access {
         if (realm == null || file == null) {
             return;
         }
+        // The server might believe another line than the one that was checked.
+        answers.page(guard.and("req.fhdr_cnt(authorization)", "gt", "1"), realm, 400);
         if (isAnyEnough(level)) {
             for (Denial each : denials) {
                 ask(realm, file, each.guard());
@@ -82,9 +84,9 @@ final class Access {
             Word address = line.at(0);
             boolean all = address.is("all");
             if (line.is("deny")) {
-                denials.add(new Denial(address, all ? open : open.and("src", network(address))));
+                denials.add(new Denial(address, all ? open : open.and(isIn("src", address))));
             } else if (!all) {
-                open = open.andNot("src", network(address));
+                open = open.andNot(isIn("src", address));
             }
             if (all) {
                 break;
@@ -100,7 +102,7 @@ final class Access {
             if (line.at(0).is("all")) {
                 return Optional.empty();
             }
-            open = open.andNot("src", network(line.at(0)));
+            open = open.andNot(isIn("src", line.at(0)));
         }
         return Optional.of(open);
     }
@@ -125,6 +127,16 @@ final class Access {
                     .forEach(lines::add);
         }
         return lines;
+    }
+
+    /** The words for a sample in a network. */
+    static String[] isIn(String sample, Word address) {
+        return new String[] {ofFamily(sample, address), "-m", "ip", network(address)};
+    }
+
+    /** An ACL alone finds 2002:a00:1:: in 10.0.0.0/8, and all of IPv4 in ::/0. */
+    static String ofFamily(String sample, Word address) {
+        return sample + (address.text().contains(":") ? ",ip_only(6)" : ",ip_only(4)");
     }
 
     /** Leading zeros mean nothing to nginx, and octal to an ACL. */

@@ -4,7 +4,9 @@ import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What a server does to a request before any variable is read: which headers count, and whose
@@ -12,7 +14,7 @@ import java.util.List;
  */
 final class Arrival {
 
-    /** Addresses of a header that are looked at, from its end; as far as a sample reaches. */
+    /** Addresses of a header that are looked at, from its end. */
     private static final int MAX_HOPS = 10;
 
     private final SectionDraft rules;
@@ -46,6 +48,25 @@ final class Arrival {
         }
     }
 
+    /**
+     * Anyone can send a header of the PROXY protocol: its addresses count only after {@code
+     * set_real_ip_from}.
+     *
+     * @param phase the words that the rules begin with
+     */
+    static void doubtProxyHeader(SectionDraft rules, Word at, List<String> phase) {
+        for (List<String> action :
+                List.of(
+                        List.of("set-var(txn.proxy_protocol_addr)", "src"),
+                        List.of("set-src", "fc_src"),
+                        List.of("set-dst", "fc_dst"),
+                        List.of("set-dst-port", "fc_dst_port"))) {
+            List<String> words = new ArrayList<>(phase);
+            words.addAll(action);
+            rules.add(Guard.ALWAYS.and("fc_rcvd_proxy"), at, words.toArray(String[]::new));
+        }
+    }
+
     void write(VirtualServer server, Guard guard) throws Refusal {
         Level level = server.level();
         if (oddNames && level.isOn("ignore_invalid_headers", true)) {
@@ -71,32 +92,45 @@ final class Arrival {
     private void realAddress(Level level, Guard guard) throws Refusal {
         List<Directive> trusted = level.all("set_real_ip_from");
         String header = level.value("real_ip_header").map(Word::text).orElse("X-Real-IP");
-        // The address of the PROXY protocol is the client's wherever 'listen' asks for it.
-        if (trusted.isEmpty() || header.equals("proxy_protocol")) {
+        if (trusted.isEmpty()) {
             return;
         }
-        Word at = trusted.getFirst().at(0);
-        List<String> networks = new ArrayList<>(List.of("src"));
+        boolean ofConnection = header.equals("proxy_protocol");
+        Map<String, List<String>> networks = new LinkedHashMap<>();
         for (Directive each : trusted) {
-            if (each.at(0).is("unix:")) {
+            Word network = each.at(0);
+            if (!network.is("unix:")) {
+                networks.computeIfAbsent(
+                                Access.ofFamily("src", network),
+                                sample -> new ArrayList<>(List.of(sample, "-m", "ip")))
+                        .add(Access.network(network));
+            } else if (!ofConnection) {
                 throw findings.refuse(
-                        each.at(0),
+                        network,
                         "only addresses can be trusted",
                         "listen at 127.0.0.1, and trust that");
             }
-            networks.add(Access.network(each.at(0)));
         }
         Guard believed = guard;
-        int hops = level.isOn("real_ip_recursive", false) ? MAX_HOPS : 1;
+        int hops = level.isOn("real_ip_recursive", false) && !ofConnection ? MAX_HOPS : 1;
         for (int hop = 1; hop <= hops; hop++) {
-            String address = "req.hdr_ip(%s,-%d)".formatted(header, hop);
+            String address = ofConnection ? Variables.PROXIED : hop(header, hop);
             believed = believed.and(address, "-m", "found");
-            rules.add(
-                    believed.and(networks.toArray(String[]::new)),
-                    at,
-                    "http-request",
-                    "set-src",
-                    address);
+            for (List<String> family : networks.values()) {
+                rules.add(
+                        believed.and(family.toArray(String[]::new)),
+                        trusted.getFirst().at(0),
+                        "http-request",
+                        "set-src",
+                        address);
+            }
         }
+    }
+
+    /** Not req.hdr_ip: a quote from the client would hide what trusted neighbours append. */
+    private static String hop(String header, int number) {
+        String list =
+                header.equalsIgnoreCase("x-forwarded-for") ? "req.fhdr_list(%s)" : "req.fhdr(%s,1)";
+        return list.formatted(header) + ",ip_hop(" + number + ")";
     }
 }

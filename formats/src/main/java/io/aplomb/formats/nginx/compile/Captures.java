@@ -20,15 +20,23 @@ final class Captures {
 
     /** Formats by name; they give nothing where the expression does not match the sample. */
     static Map<String, String> of(String sample, String expression, boolean anyCase) {
+        return of(sample, expression, anyCase, "");
+    }
+
+    /**
+     * @param converters what each group passes through, each after a comma
+     */
+    static Map<String, String> of(
+            String sample, String expression, boolean anyCase, String converters) {
         Map<String, String> formats = new HashMap<>();
-        String whole = Text.quoted("^(?:.*?(?:" + expression + ").*|.*)$");
+        String whole = Text.quoted("^(?:(?s:.*?)(?:" + expression + ")(?s:.*)|(?s:.*))");
         Matcher piece = PIECE.matcher(expression);
         int group = 0;
         while (group < MAX_GROUPS && piece.find()) {
             if (piece.group(1) != null) {
                 String format =
-                        "%%[%s,regsub(%s,'\\%d'%s)]"
-                                .formatted(sample, whole, ++group, anyCase ? ",i" : "");
+                        "%%[%s,regsub(%s,'\\%d'%s)%s]"
+                                .formatted(sample, whole, ++group, anyCase ? ",i" : "", converters);
                 formats.put(Integer.toString(group), format);
                 if (piece.group(2) != null) {
                     formats.put(piece.group(2), format);

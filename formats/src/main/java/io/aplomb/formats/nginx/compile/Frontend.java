@@ -18,6 +18,7 @@ import java.util.Map;
 final class Frontend {
 
     private static final String SERVER = "var(txn.server)";
+    private static final String HOST = "var(txn.host)";
 
     /** How often a request may be sent to another location; nginx allows 10, and sites use 1. */
     private static final int MAX_SEARCHES_AGAIN = 3;
@@ -87,8 +88,13 @@ final class Frontend {
         variables.offer("server_name", this::nameServers);
         findings.each(() -> log.write(fallback.level(), anywhere, Map.of()));
         section.add(at, "http-request", "set-var(txn.uri)", "path,path_clean");
-        section.add(at, "http-request", "set-var(txn.host)", "req.hdr(host),host_only,rtrim(.)");
-        answers.page(Guard.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
+        section.add(at, "http-request", "set-var(txn.host)", "req.fhdr(host),host_only,rtrim(.)");
+        if (servers.stream()
+                .flatMap(each -> each.listens().stream())
+                .anyMatch(Listen::hasProxyHeader)) {
+            Arrival.doubtProxyHeader(arrival, at, List.of("http-request"));
+        }
+        refuseOddRequests();
         if (servers.size() > 1) {
             chooseServer();
         }
@@ -97,10 +103,28 @@ final class Frontend {
             findings.each(() -> first.write(server, guard));
             server(server, guard);
         }
+        if (rewriting.hasChanges()) {
+            variables.noticeMapsOfTarget();
+        }
         section.append(arrival);
         section.append(memory);
         section.append(rules);
         return section.build();
+    }
+
+    /** What nginx lets reach no server, whatever is configured. */
+    private void refuseOddRequests() {
+        answers.page(Guard.ALWAYS.andNot(Variables.URI, "-m", "found"), at, 400);
+        answers.page(Guard.ALWAYS.and(HOST, "-m", "sub", ".."), at, 400);
+        answers.page(Guard.ALWAYS.and("req.fhdr(host)", "-m", "len", "0"), at, 400);
+        // HTTP/1.0 can name a host in the target alone, whose server would not be the one chosen.
+        answers.page(
+                Guard.ALWAYS
+                        .andNot("req.fhdr(host)", "-m", "found")
+                        .andNot("url", "-m", "beg", "/"),
+                at,
+                400);
+        answers.page(Guard.ALWAYS.and("method", "TRACE"), at, 405);
     }
 
     /** For the log and for maps, which all servers share. */
@@ -146,10 +170,14 @@ final class Frontend {
                         .thenComparingInt(each -> -each.name().length()));
         Guard open = Guard.ALWAYS.andNot(SERVER, "-m", "found");
         for (Named each : names) {
-            List<String> words = new ArrayList<>(List.of("var(txn.host)"));
+            List<String> words = new ArrayList<>(List.of(HOST));
             words.addAll(each.name().words());
             choose(open.and(words.toArray(String[]::new)), each.name().at(), each.server());
         }
+        servers.stream()
+                .filter(VirtualServer::isNameless)
+                .findFirst()
+                .ifPresent(each -> choose(open.andNot(HOST, "-m", "found"), each.at(), each));
         choose(open, fallback.at(), fallback);
     }
 

@@ -40,7 +40,7 @@ record Level(@Nullable Level outer, List<Directive> own) {
     }
 
     boolean isOn(String name, boolean otherwise) {
-        return value(name).map(word -> word.is("on")).orElse(otherwise);
+        return value(name).map(word -> word.text().equalsIgnoreCase("on")).orElse(otherwise);
     }
 
     long timeMs(String name, long otherwiseMs, Findings findings) throws Refusal {

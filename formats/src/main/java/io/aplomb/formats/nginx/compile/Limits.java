@@ -63,7 +63,7 @@ final class Limits {
             int burst = burst(line);
             Directive zone = zone(line, counter);
             String table = "limit-%s-%d".formatted(zone(line), burst);
-            long periodMs = (burst + 1) * millisecondsEach(zone);
+            long periodMs = millisecondsFor(burst + 1, zone);
             table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
             Guard here = track(zone, counter, table, guard, text, rules);
             String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
@@ -142,14 +142,14 @@ final class Limits {
         return 0;
     }
 
-    private long millisecondsEach(Directive zone) throws Refusal {
+    private long millisecondsFor(int requests, Directive zone) throws Refusal {
         Word last = zone.arguments().getLast();
         Matcher rate = RATE.matcher(last.text());
         if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
             throw findings.refuse(last, "a rate is missing", "write such as rate=10r/s");
         }
         long periodMs = rate.group(2).equals("s") ? 1_000 : 60_000;
-        return Math.max(1, periodMs / Integer.parseInt(rate.group(1)));
+        return Math.max(1, requests * periodMs / Integer.parseInt(rate.group(1)));
     }
 
     private int status(Level level, String name) throws Refusal {

@@ -48,6 +48,10 @@ record Listen(
         return new Listen(at, "*:80", false, false, false, List.of());
     }
 
+    boolean hasProxyHeader() {
+        return options.contains("accept-proxy");
+    }
+
     /** An address has what any server asks for there. */
     Listen with(Listen other) {
         List<String> all = new ArrayList<>(options);

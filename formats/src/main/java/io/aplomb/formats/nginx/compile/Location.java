@@ -77,7 +77,10 @@ record Location(
     /** The same as an {@code if} inside of it has it. */
     Location within(Directive branch) {
         List<Directive> own = new ArrayList<>(branch.inside());
-        pass().ifPresent(own::add);
+        level.own().stream()
+                .filter(each -> each.is("proxy_pass") || each.is("grpc_pass"))
+                .filter(_ -> branch.inside().stream().noneMatch(it -> it.is("proxy_pass")))
+                .forEach(own::add);
         return new Location(number, kind, pattern, at, new Level(level, own), List.of());
     }
 

@@ -53,17 +53,13 @@ final class Maps {
      */
     void write(Directive block, String place, Text text, Set<String> late) throws Refusal {
         Word source = block.at(0);
-        for (Matcher used = Text.variablesIn(source.text()); used.find(); ) {
-            if (late.contains(Text.name(used)) && text.variables().map(Text.name(used)).isEmpty()) {
-                throw findings.refuse(
-                        source,
-                        "a map is looked at before any 'set'",
-                        "map what the variable is set from, or use 'if'");
-            }
+        demandEarly(source, text, late);
+        for (Directive entry : entries(block)) {
+            demandEarly(entry.at(0), text, late);
         }
         boolean ofClient = block.arguments().size() == 1;
-        set(Guard.ALWAYS, source, place + "_from", ofClient ? "%[src]" : text.format(source));
-        String from = "var(" + place + "_from)";
+        set(Guard.ALWAYS, source, place + ".from", ofClient ? "%[src]" : text.format(source));
+        String from = "var(" + place + ".from)";
         Guard open = Guard.ALWAYS.andNot("var(" + place + ")", "-m", "found");
         List<Key> keys = block.is("geo") ? networks(block, from) : keys(block, from);
         keys.sort(Comparator.comparing(Key::rank).thenComparingInt(key -> -key.length()));
@@ -79,6 +75,17 @@ final class Maps {
         for (Directive entry : entries(block)) {
             if (entry.is("default")) {
                 set(open, entry.at(0), place, text.format(entry.at(0)));
+            }
+        }
+    }
+
+    private void demandEarly(Word word, Text text, Set<String> late) throws Refusal {
+        for (Matcher used = Text.variablesIn(word.text()); used.find(); ) {
+            if (late.contains(Text.name(used)) && text.variables().map(Text.name(used)).isEmpty()) {
+                throw findings.refuse(
+                        word,
+                        "a map is looked at before any 'set'",
+                        "map what the variable is set from, or use 'if'");
             }
         }
     }
@@ -137,7 +144,7 @@ final class Maps {
                         network.group(1) == null
                                 ? ADDRESS_BITS
                                 : Integer.parseInt(network.group(1));
-                List<String> match = List.of(from, "-m", "ip", Access.network(entry.name()));
+                List<String> match = List.of(Access.isIn(from, entry.name()));
                 keys.add(new Key(HostName.Rank.EXACT, bits, match, Map.of(), entry.at(0)));
             } else if (!entry.is("default")) {
                 throw findings.refuse(

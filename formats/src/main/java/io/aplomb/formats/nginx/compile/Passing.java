@@ -87,13 +87,14 @@ final class Passing {
         }
         String named = host.startsWith("unix:") ? "localhost" : host;
         Text text = around.with(Map.of("proxy_host", named, "proxy_port", port));
-        path(location, at, address.group(3), guard, text);
         headers(location.level(), at, guard, text);
         ofServers(location.level(), at, guard);
         if (upstream.hashKey() != null) {
             String key = text.format(upstream.hashKey());
             rules.add(guard, at, "http-request", "set-var-fmt(txn.hash_key)", key);
         }
+        // Last, since $args is the query that the client sent.
+        path(location, at, address.group(3), guard, text);
         return new Target(
                 upstream, Treatment.ofLocation(location.level(), tls, findings), address, text);
     }
@@ -118,8 +119,8 @@ final class Passing {
         String suffix = backends.useAll(treatment);
         String name = around.format(at, "${" + address.group(2) + "}");
         Text text = around.with(Map.of("proxy_host", name));
-        path(location, at, address.group(3), guard, text);
         headers(location.level(), at, guard, text);
+        path(location, at, address.group(3), guard, text);
         ofServers(location.level(), at, guard);
         rules.add(guard, at, "use_backend", name + suffix);
         rewrites.write(location.level(), guard, text);

@@ -36,6 +36,7 @@ final class Rewriting {
     private final Answers answers;
     private final Findings findings;
     private final Map<Directive, Integer> numbers = new HashMap<>();
+    private boolean changes;
 
     Rewriting(SectionDraft rules, Variables variables, Answers answers, Findings findings) {
         this.rules = rules;
@@ -54,6 +55,11 @@ final class Rewriting {
             rules.add(guard, location.at(), "http-request", "set-var(txn.matched)", Variables.URI);
         }
         run(level.own(), new Site(level, guard, text, "txn.stop_location", true));
+    }
+
+    /** Whether any rule written so far changes a path. */
+    boolean hasChanges() {
+        return changes;
     }
 
     /** The text with the groups of a location's expression, in the path that it matched. */
@@ -185,7 +191,7 @@ final class Rewriting {
         }
         String format = site.text().format(directive.at(1));
         String place = Variables.place(name.text().substring(1));
-        variables.define(name.text().substring(1));
+        variables.define(name, name.text().substring(1));
         rules.add(site.guard(), name, "http-request", "set-var-fmt(" + place + ")", format);
     }
 
@@ -196,14 +202,27 @@ final class Rewriting {
         if (!flag.isEmpty() && !FLAGS.contains(flag)) {
             throw findings.unknown(directive.at(2), "flag", flag, FLAGS);
         }
-        Text text = site.text().with(Captures.of(Variables.URI, expression.text(), false));
+        Text text = withGroups(site, expression, "");
+        Text inQuery =
+                withGroups(
+                        site,
+                        expression,
+                        ",path_enc,regsub(&,%26,g),regsub(;,%3B,g),regsub('\\+',%2B,g)");
         Guard matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
         if (!changesPath(directive)) {
             int status = flag.equals("permanent") ? 301 : 302;
-            answers.redirect(matching, replacement, target(replacement, text), status, text);
+            String plain = target(replacement, text, text);
+            String escaped =
+                    target(replacement, withGroups(site, expression, ",path_enc"), inQuery);
+            if (!escaped.equals(plain)) {
+                answers.redirect(
+                        encoded(matching, replacement), replacement, escaped, status, text);
+            }
+            answers.redirect(matching, replacement, plain, status, text);
             return;
         }
-        change(matching, replacement, text);
+        changes = true;
+        change(matching, replacement, text, inQuery);
         Guard changed = Guard.ALWAYS.and("var(txn.next)", "-m", "found");
         if (site.inLocation() && flag.equals("break")) {
             keep(replacement, changed);
@@ -216,33 +235,60 @@ final class Rewriting {
         rules.add(replacement, "http-request", "unset-var(txn.next)");
     }
 
-    /** The address of a redirect; the query goes along unless the address ends with a ?. */
-    private static String target(Word replacement, Text text) throws Refusal {
-        String address = replacement.text();
-        if (address.endsWith("?")) {
-            return text.format(replacement, address.substring(0, address.length() - 1));
-        }
-        return text.format(replacement, address + (address.contains("?") ? "" : "$is_args$args"));
+    private static Text withGroups(Site site, Word expression, String converters) {
+        return site.text().with(Captures.of(Variables.URI, expression.text(), false, converters));
     }
 
-    private void change(Guard matching, Word replacement, Text text) throws Refusal {
+    /**
+     * Where the path came encoded, its groups are encoded again in a query or an address: else %26
+     * would begin a parameter of the client's choice.
+     */
+    private Guard encoded(Guard guard, Word at) throws Refusal {
+        return guard.and(variables.sample(at, "request_uri"), "-m", "reg", "^[^?]*[%+]");
+    }
+
+    private static String target(Word replacement, Text inPath, Text inQuery) throws Refusal {
         String address = replacement.text();
-        int mark = address.indexOf('?');
-        String path = mark < 0 ? address : address.substring(0, mark);
+        String path = inPath.format(replacement, pathOf(replacement));
+        if (!address.contains("?")) {
+            return path + inQuery.format(replacement, "$is_args$args");
+        }
+        String query = query(replacement, inQuery);
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    private static String pathOf(Word replacement) {
+        return replacement.text().split("\\?", 2)[0];
+    }
+
+    /** What follows the first ?, and the request's own query unless that ends with a ?. */
+    private static String query(Word replacement, Text text) throws Refusal {
+        String address = replacement.text();
+        String given = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");
+        return text.format(replacement, given)
+                + (address.endsWith("?") ? "" : "%[query,regsub('^(.)','&\\1')]");
+    }
+
+    private void change(Guard matching, Word replacement, Text text, Text inQuery) throws Refusal {
         String next = "var(txn.next)";
         Guard changed = Guard.ALWAYS.and(next, "-m", "found");
-        String format = text.format(replacement, path);
-        String query = mark < 0 ? "" : text.format(replacement, address.substring(mark + 1));
-        rules.add(matching, replacement, "http-request", "set-var-fmt(txn.next)", format);
-        if (mark >= 0) {
-            if (query.isEmpty()) {
-                rules.add(changed, replacement, "http-request", "set-query", "");
-            } else {
-                Guard asked = changed.and("query", "-m", "len", "gt", "0");
-                Guard unasked = changed.andNot("query", "-m", "len", "gt", "0");
-                rules.add(asked, replacement, "http-request", "set-query", query + "&%[query]");
-                rules.add(unasked, replacement, "http-request", "set-query", query);
+        String path = text.format(replacement, pathOf(replacement));
+        rules.add(matching, replacement, "http-request", "set-var-fmt(txn.next)", path);
+        if (replacement.text().contains("?")) {
+            String plain = query(replacement, text);
+            String escaped = query(replacement, inQuery);
+            String note = "set-var-fmt(txn.next_query)";
+            rules.add(changed, replacement, "http-request", note, plain);
+            if (!escaped.equals(plain)) {
+                rules.add(
+                        encoded(changed, replacement), replacement, "http-request", note, escaped);
             }
+            rules.add(
+                    changed,
+                    replacement,
+                    "http-request",
+                    "set-pathq",
+                    "%[path]%[var(txn.next_query),regsub('^(.)','?\\1')]");
         }
         rules.add(changed, replacement, "http-request", "set-path", "%[" + next + ",path_enc]");
         rules.add(changed, replacement, "http-request", "set-var(txn.uri)", next);

@@ -14,6 +14,7 @@ import java.util.Set;
 final class StreamBlock {
 
     private static final long PREREAD_TIMEOUT_MS = 30_000;
+    private static final List<String> PHASE = List.of("tcp-request", "content");
 
     private final Level level;
     private final Findings findings;
@@ -56,6 +57,7 @@ final class StreamBlock {
         // nginx has one time-out for both directions, that of the silence of the whole session.
         long silenceMs = inside.timeMs("proxy_timeout", 600_000, findings);
         section.add(at, "timeout", "client", silenceMs + "ms");
+        boolean proxied = false;
         for (Directive each : listens) {
             Listen listen = Listen.read(each, findings);
             List<String> bind = new ArrayList<>(List.of("bind", listen.address()));
@@ -65,6 +67,10 @@ final class StreamBlock {
                         listen.at(), "TLS ends at no 'stream' here", "pass it on, or use 'http'");
             }
             section.add(listen.at(), bind);
+            proxied |= listen.hasProxyHeader();
+        }
+        if (proxied) {
+            Arrival.doubtProxyHeader(section, at, PHASE);
         }
         route(inside, at, section, backends);
         return section.build();
@@ -88,8 +94,7 @@ final class StreamBlock {
                     "set-var(txn.hello)",
                     "int(1)");
         }
-        List<String> phase = List.of("tcp-request", "content");
-        Text text = new Text(new Variables(section, phase, Maps.of(level), findings), Map.of());
+        Text text = new Text(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
         // A session has no status of its own here.
         new AccessLog(section, AccessLog.formats(level), findings)
                 .write(inside, text, Map.of("status", "-"));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,8 +27,14 @@ final class Variables {
     /** Where the decoded path is kept, with dots and doubled slashes resolved. */
     static final String URI = "var(txn.uri)";
 
+    /** The client that a header of the PROXY protocol names. */
+    static final String PROXIED = "var(txn.proxy_protocol_addr)";
+
     /** Converters that write milliseconds as seconds with three decimals. */
     static final String SECONDS = "regsub(^,000),regsub('^0*([0-9]+)([0-9]{3})$','\\1.\\2')";
+
+    private static final Pattern OF_TARGET =
+            Pattern.compile("\\$\\{?(?:uri|document_uri|args|query_string|arg_\\w+)\\b");
 
     private static final String ISO_8601 = "ltime(%Y-%m-%dT%H:%M:%S%z),regsub('(..)$',':\\1')";
 
@@ -37,9 +44,7 @@ final class Variables {
                     entry("remote_addr", "src"),
                     entry("realip_remote_addr", "fc_src"),
                     entry("https", "ssl_fc,iif(on,)"),
-                    entry("remote_user", "http_auth_user"),
-                    entry("content_type", "req.fhdr(content-type)"),
-                    entry("content_length", "req.fhdr(content-length)"),
+                    entry("proxy_protocol_addr", PROXIED),
                     entry("msec", "date(0,ms)," + SECONDS),
                     entry("time_iso8601", "date," + ISO_8601),
                     entry("ssl_preread_server_name", "req.ssl_sni"),
@@ -56,6 +61,7 @@ final class Variables {
                     entry("document_uri", URI),
                     entry("args", "query"),
                     entry("query_string", "query"),
+                    entry("is_args", "query,regsub(.+,?)"),
                     entry("hostname", "hostname"),
                     entry("ssl_protocol", "ssl_fc_protocol"),
                     entry("ssl_cipher", "ssl_fc_cipher"),
@@ -69,6 +75,10 @@ final class Variables {
     private static final Map<String, String> REMEMBERED =
             Map.of(
                     "request_uri", "pathq",
+                    "remote_user", "http_auth_user",
+                    "content_type", "req.fhdr(content-type,1)",
+                    "content_length", "req.fhdr(content-length)",
+                    "http_cookie", "req.fhdr_list(cookie)",
                     "http_x_forwarded_for", "req.fhdr_list(x-forwarded-for)",
                     "request_id", "uuid,regsub(-,,g)");
 
@@ -86,10 +96,6 @@ final class Variables {
                             List.of(
                                     "%[req.fhdr_list(x-forwarded-for)], %[src]",
                                     "if", "{", "req.fhdr_cnt(x-forwarded-for)", "gt", "0", "}")),
-                    "is_args",
-                    List.of(
-                            List.of(""),
-                            List.of("?", "if", "{", "query", "-m", "len", "gt", "0", "}")),
                     "redirect_port",
                     List.of(
                             List.of(""),
@@ -108,8 +114,6 @@ final class Variables {
                             failed("20", "unable to get local issuer certificate")),
                     "ssl_client_escaped_cert",
                     List.of(List.of(""), List.of(ESCAPED_PEM, "if", "{", "ssl_c_used", "}")),
-                    "proxy_protocol_addr",
-                    List.of(List.of(""), List.of("%[src]", "if", "{", "fc_rcvd_proxy", "}")),
                     "server_protocol",
                     List.of(List.of("HTTP/%[req.ver]")));
 
@@ -153,9 +157,38 @@ final class Variables {
         return Optional.ofNullable(maps.get(name));
     }
 
-    /** A variable of the configuration ({@code set}): the sample that reads it. */
-    String define(String name) {
-        return own.computeIfAbsent(name, _ -> "var(" + place(name) + ")");
+    /** Tells of the maps in use that nginx would look at with a rewritten path or query. */
+    void noticeMapsOfTarget() {
+        maps.forEach(
+                (name, map) -> {
+                    if (remembered.contains("map " + name)
+                            && OF_TARGET.matcher(map.text(0)).find()) {
+                        findings.notice(
+                                map.at(0),
+                                "this map sees the request before any 'rewrite': to refuse a path, use 'location' or 'if'");
+                    }
+                });
+    }
+
+    /** A variable of the configuration ({@code set}). */
+    void define(Word at, String name) throws Refusal {
+        if (own.containsKey(name)) {
+            return;
+        }
+        if (PLAIN.containsKey(name)
+                || REMEMBERED.containsKey(name)
+                || COMPOSED.containsKey(name)
+                || name.equals("limit_rate")) {
+            throw findings.refuse(
+                    at,
+                    "$%s cannot be set".formatted(name),
+                    "choose another name; a query is changed by: rewrite ^(.*)$ $1?QUERY? break;");
+        }
+        // Where no 'set' is passed, such a variable is still what the request says.
+        if (name.matches("(?:http|cookie|arg)_.+") && !maps.containsKey(name)) {
+            memory.add(at, "http-request", "set-var(" + place(name) + ")", sample(at, name));
+        }
+        own.put(name, "var(" + place(name) + ")");
     }
 
     /** Where such a variable is kept. */
@@ -204,12 +237,21 @@ final class Variables {
             return header(at, name, dashed.substring(5));
         }
         if (name.startsWith("cookie_")) {
-            return remember(at, name, "req.cook(" + name.substring(7) + ")");
+            return remember(
+                    at,
+                    name,
+                    "req.fhdr_list(cookie),"
+                            + first("[;,] *+", name.substring(7) + " *+= *+([^;]*)"));
         }
         if (name.startsWith("arg_")) {
-            return remember(at, name, "url_param(" + name.substring(4) + ")");
+            return "query," + first("&", name.substring(4) + "=([^&]*)");
         }
         throw findings.unknown(at, "variable", "$" + name, known());
+    }
+
+    /** A converter to the group of the first entry of a list that fits, in any case. */
+    private static String first(String separator, String entry) {
+        return "regsub('^(?:(?:.*?%s)??%s)?.*','\\1',i)".formatted(separator, entry);
     }
 
     /** The sample of a variable for rules of the response, when the request may be gone. */
@@ -235,9 +277,9 @@ final class Variables {
     /** Where {@code underscores_in_headers} lets them in, they stand for dashes. */
     private String header(Word at, String name, String field) {
         boolean known = remembered.contains(name);
-        String sample = remember(at, name, "req.fhdr(" + field + ")");
+        String sample = remember(at, name, "req.fhdr(" + field + ",1)");
         if (!known && underscores && field.contains("-")) {
-            String other = "req.fhdr(" + field.replace('-', '_') + ")";
+            String other = "req.fhdr(" + field.replace('-', '_') + ",1)";
             memory.add(at, "http-request", "set-var(txn." + name + ",ifnotset)", other);
         }
         return sample;

@@ -34,6 +34,11 @@ record VirtualServer(
                 : Map.of();
     }
 
+    /** Whether it is for requests without a host. */
+    boolean isNameless() {
+        return names.isEmpty() || names.stream().anyMatch(each -> each.at().text().isEmpty());
+    }
+
     /** Its locations and those inside of them. */
     List<Location> allLocations() {
         return locations.stream().flatMap(Location::withNested).toList();

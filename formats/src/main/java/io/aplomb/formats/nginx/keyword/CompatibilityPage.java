@@ -52,6 +52,8 @@ public final class CompatibilityPage {
               `/.well-known/acme-challenge/` to that port. Renewed files are taken over by themselves;
             - a certificate is chosen by the names in it, else it is that of the default server;
             - servers are asked with HTTP/1.1, where nginx 1.22 uses 1.0 unless told otherwise;
+            - a target with a `#`, or with another host than the `Host` header, is answered with 400;
+            - the groups (`$1`) of an `if` count inside of it only, those of a `rewrite` in its own line;
             - names of headers that a rule sets are in small letters;
             - answers have no `Server` header, and pages of errors look otherwise;
             - an upstream that locations treat differently (`proxy_next_upstream`, TLS, compression) is

@@ -17,6 +17,22 @@ import java.util.stream.Collectors;
  */
 public final class DirectiveCheck {
 
+    /** Switches whose misspelt value would be taken for off. */
+    private static final Set<String> SWITCHES =
+            Set.of(
+                    "grpc_ssl_server_name",
+                    "grpc_ssl_verify",
+                    "gzip",
+                    "http2",
+                    "ignore_invalid_headers",
+                    "mirror_request_body",
+                    "proxy_protocol",
+                    "proxy_ssl_server_name",
+                    "proxy_ssl_verify",
+                    "real_ip_recursive",
+                    "ssl_preread",
+                    "underscores_in_headers");
+
     private final Diagnostics diagnostics;
 
     private DirectiveCheck(Diagnostics diagnostics) {
@@ -110,6 +126,10 @@ public final class DirectiveCheck {
                     name,
                     "'%s' has %d arguments".formatted(name.text(), count),
                     "it takes " + wanted(rule));
+            return false;
+        }
+        if (SWITCHES.contains(name.text()) && !directive.text(0).matches("(?i)on|off")) {
+            error(directive.at(0), "'%s' is a switch".formatted(name.text()), "write on or off");
             return false;
         }
         if ((directive.block() != null) != isBlock(rule)) {

@@ -62,10 +62,20 @@ class NginxConfigTest {
                     server { keepalive_timeout soon; }           ! 1:28: error: 'soon' is not a time / write such as 30s or 1m30s
                     server { location / { return 200 $hots; } }  ! 1:34: error: unknown variable '$hots' / did you mean '$host'?
                     server { location / { proxy_pass app; } }    ! 1:34: error: 'app' is not an address to pass requests to / write such as http://NAME or http://10.0.0.1:8080/path/
+                    server { proxy_ssl_verify yes; }             ! 1:27: error: 'proxy_ssl_verify' is a switch / write on or off
+                    server { set $args a; }                      ! 1:14: error: $args cannot be set / choose another name; a query is changed by: rewrite ^(.*)$ $1?QUERY? break;
                     server { return 200 "a; }                    ! 1:21: error: this quote is not closed / add "
                     """)
     void load_mistake_isToldWithPlaceAndAdvice(String text, String expected) {
         assertThat(errors(text)).contains(expected);
+    }
+
+    @Test
+    void load_mapOfAPathThatIsRewritten_isToldOf() {
+        String text = "map $uri $a { /b 1; } server { rewrite ^ /b; return 200 $a; }";
+
+        assertThat(load(text, Map.of()).diagnostics())
+                .anyMatch(each -> each.render().contains("before any 'rewrite'"));
     }
 
     @Test
