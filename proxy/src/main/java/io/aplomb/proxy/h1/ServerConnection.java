@@ -1,7 +1,6 @@
 package io.aplomb.proxy.h1;
 
 import io.aplomb.base.Check;
-import io.aplomb.base.net.IpAddress;
 import io.aplomb.http.FieldName;
 import io.aplomb.http.Framing;
 import io.aplomb.http.HttpDate;
@@ -25,7 +24,6 @@ import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.stream.StreamConnection;
 import io.aplomb.proxy.tls.TlsSessionFacts;
 import io.aplomb.proxy.upstream.ServerHandler;
-import io.aplomb.sample.facts.TcpFacts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -36,7 +34,6 @@ import io.netty.channel.socket.DuplexChannel;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,10 +44,8 @@ final class ServerConnection extends ServerHandler {
     private ServerRuntime server;
     private final @Nullable String sharingKey;
 
-    // Made once, not for each request.
-    private final Supplier<@Nullable TcpFacts> kernelFigures = this::readKernelFigures;
-    private @Nullable IpAddress localIp;
-    private @Nullable IpAddress remoteIp;
+    /** Its addresses and TLS: asked of the channel once, not for each request. */
+    private @Nullable StreamConnection description;
 
     private @Nullable ChannelHandlerContext context;
     private @Nullable Exchange exchange;
@@ -198,24 +193,26 @@ final class ServerConnection extends ServerHandler {
 
     /** Fills in its addresses. */
     void describe(StreamConnection facts) {
-        SocketAddress local = channel().localAddress();
-        SocketAddress remote = channel().remoteAddress();
-        if (localIp == null) {
-            localIp = Addresses.ipOf(local);
-            remoteIp = Addresses.ipOf(remote);
+        if (description == null) {
+            description = describeChannel();
         }
-        facts.open(
-                localIp,
-                Addresses.portOf(local),
-                remoteIp,
-                Addresses.portOf(remote),
-                isStream() ? 2 : 1);
-        facts.tls(TlsSessionFacts.of(channel()));
-        facts.tcp(kernelFigures);
+        facts.copy(description);
     }
 
-    private @Nullable TcpFacts readKernelFigures() {
-        return KernelFigures.of(channel());
+    private StreamConnection describeChannel() {
+        Channel channel = channel();
+        SocketAddress local = channel.localAddress();
+        SocketAddress remote = channel.remoteAddress();
+        StreamConnection facts = new StreamConnection();
+        facts.open(
+                Addresses.ipOf(local),
+                Addresses.portOf(local),
+                Addresses.ipOf(remote),
+                Addresses.portOf(remote),
+                isStream() ? 2 : 1);
+        facts.tls(TlsSessionFacts.of(channel));
+        facts.tcp(() -> KernelFigures.of(channel));
+        return facts;
     }
 
     /** What is shown of it beside a stream's figures. */

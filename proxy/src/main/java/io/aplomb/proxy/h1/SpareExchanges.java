@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SpareExchanges {
 
-    /** Some 3 MB. What a burst has made beyond that is left to the collector. */
+    /**
+     * Some 3 MB with heads of the usual size. What a burst has made beyond that is left to the
+     * collector.
+     */
     private static final int MAX_SPARE = 512;
 
     private final Loop loop;

@@ -57,7 +57,7 @@ public final class StreamConnection implements ConnectionFacts {
         forgetRuled();
     }
 
-    /** Takes over all facts of the connection that carries this one. */
+    /** Takes over all facts of another, such as the connection that carries this one. */
     public void copy(StreamConnection carrier) {
         open(
                 carrier.source(),
