@@ -54,6 +54,9 @@ public final class CompatibilityPage {
             - servers are asked with HTTP/1.1, where nginx 1.22 uses 1.0 unless told otherwise;
             - a target with a `#`, or with another host than the `Host` header, is answered with 400;
             - the groups (`$1`) of an `if` count inside of it only, those of a `rewrite` in its own line;
+            - a `map` of `$uri` or `$args` sees the request before any `rewrite`: build no refusal on it;
+            - a PROXY header is believed of all who can reach a unix socket;
+            - `/x` gets a redirect even where `location /x/` is `internal`;
             - names of headers that a rule sets are in small letters;
             - answers have no `Server` header, and pages of errors look otherwise;
             - an upstream that locations treat differently (`proxy_next_upstream`, TLS, compression) is
