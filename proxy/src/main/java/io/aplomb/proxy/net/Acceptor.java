@@ -2,6 +2,7 @@ package io.aplomb.proxy.net;
 
 import io.aplomb.model.proxy.ListenOptions;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
@@ -32,7 +33,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     private static final long EXHAUSTED_PAUSE_MS = 100;
 
     /** Connections accepted in one go before other work of the loop gets its turn. */
-    private static final int ACCEPTS_PER_TURN = 64;
+    private static final int ACCEPTS_PER_TURN = 16;
 
     private final Listener listener;
     private final ServerChannel channel;
@@ -43,7 +44,6 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     private @Nullable Admission followed;
     private int nextTarget;
     private final Deque<Channel> waiting = new ArrayDeque<>();
-    private boolean full;
     private boolean paused = true;
     private final Deadline retry =
             new Deadline() {
@@ -126,7 +126,6 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         if (waitMs == 0) {
             return true;
         }
-        full = true;
         channel.config().setAutoRead(false);
         if (waitMs > 0) {
             home.armIn(retry, waitMs);
@@ -142,7 +141,6 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     }
 
     private void proceed() {
-        full = false;
         while (!waiting.isEmpty()) {
             if (!enter()) {
                 return;
@@ -173,7 +171,11 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends a turn of accepts as soon as the admission was found full. */
+    /**
+     * Goes on with a turn of accepts until the kernel has no more, or the admission is found full.
+     * Netty's own judgement is by bytes, and would end each turn after one connection: the last of
+     * a burst would wait for as many rounds of a busy loop as there are before it.
+     */
     private final class GatedAccepts extends DefaultMaxMessagesRecvByteBufAllocator {
 
         GatedAccepts() {
@@ -183,6 +185,13 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
         @Override
         public RecvByteBufAllocator.ExtendedHandle newHandle() {
             return new MaxMessageHandle() {
+                private int accepted;
+
+                @Override
+                public void reset(ChannelConfig config) {
+                    accepted = 0;
+                }
+
                 @Override
                 public int guess() {
                     return 128;
@@ -190,12 +199,12 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
                 @Override
                 public boolean continueReading() {
-                    return !full && super.continueReading();
+                    return channel.config().isAutoRead() && ++accepted < maxMessagesPerRead();
                 }
 
                 @Override
                 public boolean continueReading(UncheckedBooleanSupplier maybeMoreData) {
-                    return !full && super.continueReading(maybeMoreData);
+                    return continueReading();
                 }
             };
         }

@@ -1,0 +1,76 @@
+package io.aplomb.proxy.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.model.proxy.Bind;
+import io.aplomb.model.proxy.ListenOptions;
+import io.aplomb.model.proxy.Proxy;
+import io.aplomb.proxy.RunningProxy;
+import io.netty.channel.Channel;
+import java.net.Socket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Timeout(60)
+class AcceptorTest {
+
+    private final Loops loops = Loops.start(Transport.best(), 1);
+
+    /** For each connection the time of its round, which stands still within one. */
+    private final BlockingQueue<Long> rounds = new LinkedBlockingQueue<>();
+
+    @AfterEach
+    void stop() {
+        loops.stop();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 2", "tune.maxaccept 5, 4", "tune.maxaccept -1, 1"})
+    void accept_twentyThatWait_takesAsManyInARoundAsAllowed(String global, int roundCount)
+            throws Exception {
+        Listener listener = listen(global);
+        for (int i = 0; i < 20; i++) {
+            try (Socket client = new Socket()) {
+                client.connect(listener.localAddress());
+            }
+        }
+        listener.begin();
+        List<Long> seen = new ArrayList<>();
+        while (seen.size() < 20) {
+            seen.add(rounds.take());
+        }
+        assertThat(seen.stream().distinct()).hasSize(roundCount);
+    }
+
+    private Listener listen(String global) throws BindFailure {
+        String config = "global\n%s\nlisten f\nbind 127.0.0.1:1\n".formatted(global);
+        Proxy proxy = RunningProxy.load(config).proxies().getFirst();
+        Bind bind = Objects.requireNonNull(proxy.frontend()).binds().getFirst();
+        Admission all =
+                new Admission() {
+                    @Override
+                    public long tryEnter() {
+                        return 0;
+                    }
+
+                    @Override
+                    public void accepted(Listener listener, Channel connection, Loop loop) {
+                        rounds.add(loop.nowNs());
+                        connection.unsafe().closeForcibly();
+                    }
+
+                    @Override
+                    public ListenOptions options() {
+                        return bind.options();
+                    }
+                };
+        return loops.listeners().open(bind, all, InheritedSockets.none());
+    }
+}
