@@ -27,8 +27,8 @@ final class FieldParser {
     /** Index after the line, {@link HeadParser#MORE} or {@link HeadParser#FAILED}. */
     int parse(HttpHead head, byte[] bytes, int from, int end) {
         endOfHead = false;
-        int at = from;
         byte[] table = spelling;
+        int at = Octets.skipUsualName(bytes, from, end, table == Octets.LOWER_TOKEN);
         for (; at < end; at++) {
             byte spelt = table[bytes[at] & 0xff];
             if (spelt == 0) {

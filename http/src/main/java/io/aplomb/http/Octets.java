@@ -46,6 +46,7 @@ final class Octets {
     private static final long HIGH_BITS = 0x8080808080808080L;
     private static final long SPACES = 0x2020202020202020L;
     private static final long DELETES = 0x7f7f7f7f7f7f7f7fL;
+    private static final long HYPHENS = 0x2d2d2d2d2d2d2d2dL;
 
     static {
         for (int c = 0; c < 256; c++) {
@@ -99,6 +100,34 @@ final class Octets {
                 return i;
             }
             i++;
+        }
+        return end;
+    }
+
+    /**
+     * Index of the first byte in {@code [from, end)} that is no letter and no hyphen, or {@code
+     * end}: the end of most field names. Reads as {@link #findControl} does.
+     *
+     * <p>With the high bits off no sum carries into the next byte, so the high bit of {@code byte +
+     * (0x80 - bound)} says whether the byte is at or above the bound.
+     *
+     * @param lower whether the letters passed are put in lower case
+     */
+    static int skipUsualName(byte[] bytes, int from, int end, boolean lower) {
+        for (int i = from; i < end; i += 8) {
+            long word = (long) LONG_LE.get(bytes, i);
+            long ascii = word & DELETES;
+            long folded = ascii | SPACES;
+            long letters = (folded + (0x80 - 'a') * ONES) & ~(folded + (0x7f - 'z') * ONES);
+            long hyphens = ~((ascii ^ HYPHENS) + DELETES);
+            long others = (word | ~(letters | hyphens)) & HIGH_BITS;
+            int count = Math.min(Long.numberOfTrailingZeros(others) >>> 3, end - i);
+            if (count == 8) {
+                LONG_LE.set(bytes, i, lower ? word | SPACES : word);
+                continue;
+            }
+            LONG_LE.set(bytes, i, lower ? word | (SPACES & ~(-1L << (8 * count))) : word);
+            return i + count;
         }
         return end;
     }
