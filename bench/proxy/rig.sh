@@ -51,7 +51,8 @@ function done(summary, latency)
 end
 EOF
 
-# The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40, HTTP/2 to the origin 50.
+# The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40, HTTP/2 to the origin 50; to the
+# origin of lean.c 60, and 70 in mode tcp.
 declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
 configuration() { # PORT
   cat <<EOF
@@ -89,6 +90,18 @@ listen multiplexed
     bind 127.0.0.1:$(($1 + 50))
     http-reuse always
     server o1 127.0.0.1:19079 proto h2
+frontend lean
+    bind 127.0.0.1:$(($1 + 60))
+    default_backend lean
+backend lean
+    balance roundrobin
+    http-reuse always
+    server o1 127.0.0.1:19078
+    server o2 127.0.0.1:19078
+listen lean-copied
+    mode tcp
+    bind 127.0.0.1:$(($1 + 70))
+    server o1 127.0.0.1:19078
 listen stats
     bind 127.0.0.1:$(($1 + 20))
     stats enable
@@ -142,11 +155,17 @@ by_crowd() { # SECONDS PORT
   [ -x "$out/crowd" ] || cc -O2 -o "$out/crowd" "$here/crowd.c"
   taskset -c $load_core "$out/crowd" "$2" $((15 * $1))
 }
+by_lean() { # SECONDS PORT
+  [ -x "$out/lean" ] || cc -O2 -o "$out/lean" "$here/lean.c"
+  taskset -c $load_core "$out/lean" "$2" 19078 "$connections" "$1"
+}
 load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in us (0 where the tool does not tell)
   local at=${port[$1]}
   case $2 in
     small | 10k | 1m) by_wrk "$3" "http://127.0.0.1:$at/$2" ;;
     close) by_wrk "$3" "http://127.0.0.1:$at/small" -H 'Connection: close' ;;
+    lean) by_lean "$3" $((at + 60)) ;;
+    lean-tcp) by_lean "$3" $((at + 70)) ;;
     crowd) by_crowd "$3" "$at" ;;
     tcp) by_wrk "$3" "http://127.0.0.1:$((at + 10))/small" ;;
     tcp-1m) by_wrk "$3" "http://127.0.0.1:$((at + 10))/1m" ;;
@@ -163,6 +182,8 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
 # In pieces like the rounds: the compiler has to see connections begin and end too, or it starts over in the first round.
 warm_up() { # NAME SCENARIO SECONDS
   local end=$((SECONDS + $3))
+  # In mode tcp each begins with a connection to the origin, and a few hundred leave that path to the interpreter.
+  [ "$2" != tcp ] || by_wrk $((($3 + 1) / 2)) "http://127.0.0.1:$((port[$1] + 10))/small" -H 'Connection: close' > /dev/null
   while [ $SECONDS -lt $end ]; do load "$1" "$2" $(($3 < 2 ? 1 : 2)) > /dev/null; done
 }
 ticks() { # all threads' CPU of a process and its children, in clock ticks
