@@ -18,6 +18,7 @@ import io.aplomb.model.proxy.Resolvers;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.proxy.net.Addresses;
 import io.aplomb.proxy.net.BindFailure;
+import io.aplomb.proxy.net.Loop;
 import io.aplomb.proxy.net.TlsContexts;
 import io.aplomb.proxy.net.Transport;
 import io.aplomb.proxy.reply.PreparedReply;
@@ -207,6 +208,10 @@ public final class RunningProxy implements AutoCloseable {
 
     public ProxyEngine engine() {
         return engine;
+    }
+
+    public Loop loop() {
+        return engine.loops().all().getFirst();
     }
 
     public RunningProxies proxies() {

@@ -12,6 +12,7 @@ import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Deadline;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.net.Output;
 import io.aplomb.proxy.net.TcpSockets;
 import io.aplomb.proxy.reply.ErrorKind;
 import io.aplomb.proxy.runtime.Counter;
@@ -80,12 +81,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
                 }
             };
 
-    private @Nullable ChannelHandlerContext context;
+    private @Nullable Output output;
     private Phase phase = Phase.IDLE;
     private @Nullable ByteBuf input;
     private boolean inputEnded;
     private boolean reading = true;
-    private boolean unflushed;
     private boolean advancing;
     private boolean ackDelayed;
     private int requests;
@@ -184,7 +184,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        context = ctx;
+        output = new Output(ctx);
         LiveSessions.of(entrance.session()).add(this);
         if (greeted) {
             return;
@@ -278,8 +278,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Tells about a connection that ends before its handshakes do. */
     private void handshakeFailed(Arrival.Ending ending) {
-        if (!greeted && phase == Phase.IDLE && context != null) {
-            Arrival.failed(context, entrance, stream(), ending);
+        if (!greeted && phase == Phase.IDLE && output != null) {
+            Arrival.failed(context(), entrance, stream(), ending);
         }
     }
 
@@ -455,7 +455,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         untakenBytes = 0;
-        boolean lastOne = !keep || (inputEnded && bufferedBytes() == 0) || context().isRemoved();
+        boolean lastOne = !keep || (inputEnded && bufferedBytes() == 0) || output().isRemoved();
         loan.requestOver(lastOne);
         if (lastOne) {
             closeAfterFlush();
@@ -608,11 +608,15 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     // ---- output
 
     Channel channel() {
-        return context().channel();
+        return output().channel();
+    }
+
+    Output output() {
+        return Check.present(output, "pipeline");
     }
 
     private ChannelHandlerContext context() {
-        return Check.present(context, "pipeline");
+        return output().context();
     }
 
     boolean isWritable() {
@@ -621,7 +625,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Bytes handed over and not yet taken by the kernel. */
     long pendingBytes() {
-        return Connections.unsentBytes(channel());
+        return output().unsentBytes();
     }
 
     private void count(Counter counter, Object message) {
@@ -632,16 +636,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     void write(Object message) {
         count(Counter.H1_BYTES_OUT, message);
-        ChannelHandlerContext ctx = context();
-        ChannelFuture _ = ctx.write(message, ctx.voidPromise());
-        unflushed = true;
+        output().write(message, loop);
     }
 
     void flush() {
-        if (unflushed) {
-            unflushed = false;
-            loop.flushSoon(context());
-        }
+        output().flushSoon(loop);
     }
 
     /** Says that nothing more comes, after what was written; the client may go on sending. */
@@ -650,7 +649,6 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     private void afterFlush(Consumer<Channel> action) {
-        unflushed = false;
         ChannelFuture last = context().writeAndFlush(Unpooled.EMPTY_BUFFER);
         last.addListener(_ -> action.accept(last.channel()));
     }
@@ -752,9 +750,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         loan.close();
         privateConnections.close();
         entrance.left();
-        if (context != null) {
-            context.flush();
-            ChannelFuture _ = context.close();
+        if (output != null) {
+            ChannelFuture _ = context().flush().close();
         }
     }
 

@@ -15,6 +15,9 @@ final class ExchangeLoan {
     private ClientSession session;
     private @Nullable Exchange exchange;
 
+    /** Looked up at the first need: a loan may be made on the thread that accepts. */
+    private @Nullable SpareExchanges spares;
+
     /** The last request has ended in order, and nothing has asked for the exchange since. */
     private boolean due;
 
@@ -30,7 +33,10 @@ final class ExchangeLoan {
         return session;
     }
 
-    /** Borrows one if there is none. */
+    /**
+     * Borrows one if there is none. One that was due back is kept: the caller may leave something
+     * of this client in it.
+     */
     Exchange exchange() {
         due = false;
         if (exchange == null) {
@@ -42,7 +48,10 @@ final class ExchangeLoan {
     }
 
     private SpareExchanges spares() {
-        return SpareExchanges.of(client.entrance().session());
+        if (spares == null) {
+            spares = SpareExchanges.of(client.entrance().session());
+        }
+        return spares;
     }
 
     /** Goes on with the stream that the session had in TCP mode. */

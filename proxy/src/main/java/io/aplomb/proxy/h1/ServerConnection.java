@@ -11,10 +11,10 @@ import io.aplomb.proxy.fcgi.FastCgiRequest;
 import io.aplomb.proxy.h2.StreamChannel;
 import io.aplomb.proxy.h2.StreamRequest;
 import io.aplomb.proxy.net.Addresses;
-import io.aplomb.proxy.net.Connections;
 import io.aplomb.proxy.net.Faults;
 import io.aplomb.proxy.net.KernelFigures;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.net.Output;
 import io.aplomb.proxy.runtime.Counter;
 import io.aplomb.proxy.runtime.ServerRuntime;
 import io.aplomb.proxy.session.EndOfOutput;
@@ -47,7 +47,7 @@ final class ServerConnection extends ServerHandler {
     /** Its addresses and TLS: asked of the channel once, not for each request. */
     private @Nullable StreamConnection description;
 
-    private @Nullable ChannelHandlerContext context;
+    private @Nullable Output output;
     private @Nullable Exchange exchange;
 
     /** That of its loop, which counts it. */
@@ -66,7 +66,6 @@ final class ServerConnection extends ServerHandler {
     private boolean closed;
     private boolean finishing;
     private boolean reading = true;
-    private boolean unflushed;
 
     /** Requests sent on it so far. */
     private int requests;
@@ -166,7 +165,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Whether it is one stream of an HTTP/2 connection, for one request. */
     boolean isStream() {
-        return context != null && channel() instanceof StreamChannel;
+        return output != null && channel() instanceof StreamChannel;
     }
 
     /** Whether it can carry another request as far as the connection itself tells. */
@@ -180,15 +179,15 @@ final class ServerConnection extends ServerHandler {
     }
 
     Channel channel() {
-        return context().channel();
+        return output().channel();
+    }
+
+    Output output() {
+        return Check.present(output, "pipeline");
     }
 
     private ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) {
-            throw new IllegalStateException("not in a pipeline yet");
-        }
-        return present;
+        return output().context();
     }
 
     /** Fills in its addresses. */
@@ -217,7 +216,7 @@ final class ServerConnection extends ServerHandler {
 
     /** What is shown of it beside a stream's figures. */
     SessionView.Side view(Stream stream, long leftMs) {
-        return context == null
+        return output == null
                 ? SessionView.Side.NONE
                 : SessionView.Side.of(
                         channel(),
@@ -309,7 +308,7 @@ final class ServerConnection extends ServerHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext ctx) {
-        context = ctx;
+        output = new Output(ctx);
         if (interpreter != null) {
             ctx.pipeline().addBefore(ctx.name(), null, interpreter);
         }
@@ -436,7 +435,7 @@ final class ServerConnection extends ServerHandler {
     }
 
     boolean isWritable() {
-        return context().channel().isWritable();
+        return channel().isWritable();
     }
 
     private void count(Counter counter, ByteBuf bytes) {
@@ -469,15 +468,12 @@ final class ServerConnection extends ServerHandler {
     }
 
     private void send(Object message) {
-        ChannelHandlerContext ctx = context();
-        ChannelFuture _ = ctx.write(message, ctx.voidPromise());
-        unflushed = true;
+        output().write(message, loop());
     }
 
     void flush() {
-        if (unflushed) {
-            unflushed = false;
-            loop().flushSoon(context());
+        if (output != null) {
+            output.flushSoon(loop());
         }
     }
 
@@ -497,7 +493,7 @@ final class ServerConnection extends ServerHandler {
 
     /** Whether it has output of HTTP that a close would lose. */
     boolean hasUnsent() {
-        return interpreter == null && Connections.unsentBytes(channel()) > 0;
+        return interpreter == null && output().unsentBytes() > 0;
     }
 
     /** Runs a task after what was written has gone out, unless it is closed by then. */
@@ -554,9 +550,8 @@ final class ServerConnection extends ServerHandler {
         leavePool();
         if (!closed) {
             closed = true;
-            if (context != null) {
-                context.flush();
-                ChannelFuture _ = context.close();
+            if (output != null) {
+                ChannelFuture _ = context().flush().close();
             }
         }
     }

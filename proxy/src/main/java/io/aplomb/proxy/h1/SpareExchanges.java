@@ -51,8 +51,8 @@ public final class SpareExchanges {
 
     /** Settles a loan when the events of this round are dealt with. */
     void reclaimSoon(ExchangeLoan loan) {
-        if (finished.isEmpty() && !loop.executor().isShuttingDown()) {
-            loop.execute(reclaim);
+        if (finished.isEmpty()) {
+            loop.afterRound(reclaim);
         }
         finished.add(loan);
     }

@@ -1,10 +1,10 @@
 package io.aplomb.proxy.h1;
 
 import io.aplomb.model.proxy.SocketOptions.Splice;
+import io.aplomb.proxy.net.Output;
 import io.aplomb.proxy.net.Splicer;
 import io.aplomb.proxy.session.SplicedDirection;
 import io.aplomb.proxy.stream.Stream;
-import io.netty.channel.Channel;
 
 /**
  * Splices the body of one message while its receiver keeps up; else the next bytes are copied,
@@ -49,12 +49,12 @@ final class SplicedBody implements Splicer.Owner {
 
     private static void start(Splice direction, Source source, Exchange exchange, Stream stream) {
         if (SplicedDirection.isAsked(direction, exchange.client().entrance(), stream)) {
-            Channel client = exchange.client().channel();
-            Channel server = exchange.server().channel();
+            Output client = exchange.client().output();
+            Output server = exchange.server().output();
             boolean up = direction == Splice.REQUEST;
             Splicer.start(
                     exchange.session().loop(),
-                    up ? client : server,
+                    (up ? client : server).channel(),
                     up ? server : client,
                     new SplicedBody(direction, source, exchange, stream));
         }

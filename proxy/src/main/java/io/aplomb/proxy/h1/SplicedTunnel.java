@@ -26,8 +26,8 @@ final class SplicedTunnel {
                                 && server.input() == null
                                 && client.isWritable();
         SplicedDirection.requests(stream, up, exchange::armTimers)
-                .start(client.entrance(), client.channel(), server.channel());
+                .start(client.entrance(), client.channel(), server.output());
         SplicedDirection.responses(stream, down, exchange::armTimers)
-                .start(client.entrance(), server.channel(), client.channel());
+                .start(client.entrance(), server.channel(), client.output());
     }
 }

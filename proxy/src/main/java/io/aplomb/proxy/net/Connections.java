@@ -109,12 +109,6 @@ public final class Connections {
                 : channel.parent();
     }
 
-    /** Bytes that were written to it and still wait for the kernel or for flow control. */
-    public static long unsentBytes(Channel channel) {
-        var buffer = channel.unsafe().outboundBuffer();
-        return buffer == null ? 0 : buffer.totalPendingWriteBytes();
-    }
-
     /** Makes the next close a reset, so that the peer does not take it for a normal end. */
     public static void resetOnClose(Channel channel) {
         if (channel.isOpen()) {

@@ -1,9 +1,8 @@
 package io.aplomb.proxy.net;
 
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * What one loop has written and not sent yet. It is sent when all events of a round are dealt with:
@@ -14,33 +13,31 @@ import org.jspecify.annotations.Nullable;
  */
 final class FlushQueue {
 
-    private static final int USUAL_LENGTH = 64;
-
-    private @Nullable ChannelHandlerContext[] waiting = new ChannelHandlerContext[USUAL_LENGTH];
-    private int length;
+    private final Deque<Output> outputs = new ArrayDeque<>();
+    private final Deque<ChannelHandlerContext> contexts = new ArrayDeque<>();
 
     /** Sends what was written there at the end of this round, or now when that is much. */
     void add(ChannelHandlerContext context) {
-        Channel channel = context.channel();
-        if (!channel.isWritable()) {
+        if (context.channel().isWritable()) {
+            contexts.add(context);
+        } else {
             context.flush();
-            return;
         }
-        if (length == waiting.length) {
-            waiting = Arrays.copyOf(waiting, 2 * length);
-        }
-        waiting[length++] = context;
+    }
+
+    /** Sends what an output holds at the end of this round. */
+    void add(Output output) {
+        outputs.add(output);
     }
 
     /** Sends all that waits, and what that makes others write. */
     void sendAll() {
-        for (int i = 0; i < length; i++) {
-            ChannelHandlerContext context = waiting[i];
-            waiting[i] = null;
-            if (context != null) {
-                context.flush();
+        while (!outputs.isEmpty() || !contexts.isEmpty()) {
+            if (outputs.isEmpty()) {
+                contexts.remove().flush();
+            } else {
+                outputs.remove().send();
             }
         }
-        length = 0;
     }
 }

@@ -78,6 +78,24 @@ public final class Loop {
     }
 
     /**
+     * Takes bytes that were read and are to be sent. A few are copied: that costs less than a new
+     * buffer for the next read.
+     */
+    public ByteBuf compact(ByteBuf read) {
+        if (read.readableBytes() > SpareBuffers.SMALL_BYTES) {
+            return read;
+        }
+        ByteBuf copy = sendBuffer(read.readableBytes()).writeBytes(read);
+        read.release();
+        return copy;
+    }
+
+    /** Runs a task when all events of this round are dealt with and their output is sent. */
+    public void afterRound(Runnable task) {
+        round.last().add(task);
+    }
+
+    /**
      * Sends what was written there when all events of this round are dealt with. Who closes the
      * channel before that flushes first.
      */

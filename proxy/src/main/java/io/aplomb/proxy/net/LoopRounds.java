@@ -6,6 +6,8 @@ import io.netty.channel.IoHandlerContext;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.IoRegistration;
 import io.netty.util.concurrent.ThreadAwareExecutor;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,10 +26,23 @@ final class LoopRounds implements IoHandlerFactory {
     record Round(
             LoopClock clock,
             FlushQueue flushes,
+            Deque<Runnable> last,
             Registrations registrations,
             Pipes.Pool pipes,
             RunQueue queue,
-            SocketBudget sockets) {}
+            SocketBudget sockets) {
+
+        private void end() {
+            flushes.sendAll();
+            for (Runnable task = last.poll(); task != null; task = last.poll()) {
+                try {
+                    task.run();
+                } catch (RuntimeException bug) { // it must not end the loop
+                    Faults.report(bug);
+                }
+            }
+        }
+    }
 
     LoopRounds(IoHandlerFactory handlers, Pipes pipes, SocketBudget sockets) {
         this.sockets = sockets;
@@ -47,6 +62,7 @@ final class LoopRounds implements IoHandlerFactory {
         return new Round(
                 new LoopClock(),
                 flushes,
+                new ArrayDeque<>(),
                 new Registrations(queue, sockets),
                 pipes.new Pool(),
                 queue,
@@ -92,13 +108,13 @@ final class LoopRounds implements IoHandlerFactory {
         @Override
         public int run(IoHandlerContext context) {
             // What tasks wrote since the last round must not wait for the next event.
-            round.flushes.sendAll();
+            round.end();
             round.registrations.commit();
             round.clock.beginRound();
             SpareBuffers.current().beginRound();
             int handled = events.run(round.queue.pollsBusily() ? Busy.INSTANCE : context);
             round.queue.run();
-            round.flushes.sendAll();
+            round.end();
             return handled;
         }
 

@@ -15,6 +15,7 @@ import io.netty.util.collection.IntObjectMap;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,16 +25,25 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>What channels want to hear of is told to the kernel once, before the loop waits: Netty
  *       changes its mind twice for each accepted connection and four times for each one it makes.
- *   <li>A {@link Splicer} gets a socket's input before Netty reads it.
+ *   <li>A {@link Splicer}, or else {@link ShortReads}, gets a socket's input before Netty reads it.
  *   <li>Netty 4.2.18 takes a descriptor out of epoll when no event is wanted, and forgets that it
  *       did: the next wish fails with ENOENT and the connection is lost, with what was to be sent.
  *       Here such a descriptor stays, told of edges only: a level would report the peer's end
  *       without pause.
+ *   <li>A socket that one read has emptied many times in a row is told of edges only, which spares
+ *       the kernel a second look after each event. Netty counts on levels: as soon as it gets an
+ *       event they are asked for again, and the kernel then reports all that is still so.
  * </ul>
  */
 final class Registrations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registrations.class);
+
+    /** A change of mode is a system call, and costs what edges save on some eight events. */
+    private static final int SHORT_READS_BEFORE_EDGES = 16;
+
+    /** With EPOLLPRI: a read stops short at urgent data, though more may wait behind it. */
+    private static final EpollIoOps EDGES = EpollIoOps.EPOLLET.with(EpollIoOps.valueOf(0x2));
 
     /** Each at most once. */
     private final Deque<Entry> changed = new ArrayDeque<>();
@@ -52,7 +62,9 @@ final class Registrations {
         if (!(handle instanceof EpollIoHandle channel)) {
             return events.register(handle);
         }
-        return new Entry(events.register(new Events(channel)), channel);
+        Events fromEpoll = new Events(channel);
+        fromEpoll.entry = new Entry(events.register(fromEpoll), channel);
+        return fromEpoll.entry;
     }
 
     /** Offers the input of a registered descriptor to a splicer, until either is over. */
@@ -71,8 +83,9 @@ final class Registrations {
     private final class Entry implements IoRegistration {
         private final IoRegistration registration;
         private final EpollIoHandle channel;
-        private IoOps committed = EpollIoOps.NONE;
-        private IoOps wanted = EpollIoOps.NONE;
+        private EpollIoOps committed = EpollIoOps.NONE;
+        private EpollIoOps wanted = EpollIoOps.NONE;
+        private int shortReads;
         private boolean queued;
 
         Entry(IoRegistration registration, EpollIoHandle channel) {
@@ -83,22 +96,40 @@ final class Registrations {
         @Override
         public long submit(IoOps ops) {
             boolean leaves = ops.equals(EpollIoOps.NONE) && !committed.equals(EpollIoOps.NONE);
-            wanted = leaves ? EpollIoOps.EPOLLET : ops;
+            wanted = leaves ? EpollIoOps.EPOLLET : (EpollIoOps) ops;
+            change();
+            return 0;
+        }
+
+        private void change() {
             if (!queued) {
                 queued = true;
                 changed.add(this);
             }
-            return 0;
+        }
+
+        /** An event is dealt with, by a read that has emptied the socket or in another way. */
+        void handled(boolean emptied) {
+            boolean before = wantsEdges();
+            shortReads = emptied ? Math.min(shortReads + 1, SHORT_READS_BEFORE_EDGES) : 0;
+            if (wantsEdges() != before) {
+                change();
+            }
+        }
+
+        private boolean wantsEdges() {
+            return shortReads == SHORT_READS_BEFORE_EDGES;
         }
 
         void commit() {
             queued = false;
-            if (wanted.equals(committed)) {
+            EpollIoOps ops = wantsEdges() ? wanted.with(EDGES) : wanted;
+            if (ops.equals(committed)) {
                 return;
             }
-            committed = wanted;
+            committed = ops;
             try {
-                registration.submit(wanted);
+                registration.submit(ops);
             } catch (UncheckedIOException refused) {
                 LOG.warn("a connection is closed: {}", refused.getMessage());
                 if (channel instanceof Channel.Unsafe unsafe) {
@@ -128,9 +159,14 @@ final class Registrations {
     @SuppressWarnings("try") // Netty's signature of close
     private final class Events implements EpollIoHandle {
         private final EpollIoHandle channel;
+        private final @Nullable ShortReads reads;
+
+        @SuppressWarnings("NullAway.Init") // made with it, before any event
+        private Entry entry;
 
         Events(EpollIoHandle channel) {
             this.channel = channel;
+            this.reads = ShortReads.of(channel);
         }
 
         @Override
@@ -154,10 +190,18 @@ final class Registrations {
                 splicers.remove(fd().intValue());
                 splicer = null;
             }
-            if (splicer == null) {
+            EpollIoOps ready = ((EpollIoEvent) event).ops();
+            boolean plain = splicer == null && ready.equals(EpollIoOps.EPOLLIN);
+            boolean emptied = plain && reads != null && reads.read();
+            entry.handled(emptied);
+            if (splicer != null) {
+                splice(splicer, registration, event);
+            } else if (!emptied) {
                 channel.handle(registration, event);
-                return;
             }
+        }
+
+        private void splice(Splicer splicer, IoRegistration registration, IoEvent event) {
             EpollIoOps ready = ((EpollIoEvent) event).ops();
             boolean readable =
                     ready.contains(EpollIoOps.EPOLLIN) && !ready.contains(EpollIoOps.EPOLLERR);

@@ -23,6 +23,10 @@ final class SizedReads extends DefaultMaxMessagesRecvByteBufAllocator {
         this.bufferBytes = bufferBytes;
     }
 
+    int bufferBytes() {
+        return bufferBytes;
+    }
+
     @Override
     public RecvByteBufAllocator.ExtendedHandle newHandle() {
         return new Growing();

@@ -41,18 +41,20 @@ public final class Splicer {
     private final Pipes.Pool pool;
     private final Channel from;
     private final Channel to;
+    private final Output output;
     private final Owner owner;
 
-    private Splicer(Pipes.Pool pool, Channel from, Channel to, Owner owner) {
+    private Splicer(Pipes.Pool pool, Channel from, Output output, Owner owner) {
         this.pool = pool;
         this.from = from;
-        this.to = to;
+        this.to = output.channel();
+        this.output = output;
         this.owner = owner;
     }
 
     /** Splices until {@code from} closes or the owner is over, if both are TCP sockets. */
-    public static void start(Loop loop, Channel from, Channel to, Owner owner) {
-        if (isTcp(from) && isTcp(to)) {
+    public static void start(Loop loop, Channel from, Output to, Owner owner) {
+        if (isTcp(from) && isTcp(to.channel())) {
             loop.round()
                     .registrations()
                     .divert(
@@ -107,7 +109,8 @@ public final class Splicer {
 
     private void send(SplicePipe pipe) {
         ChannelFuture sent =
-                to.writeAndFlush(new PipedBytes(pool, pipe, Addresses.descriptorOf(to)));
+                output.context()
+                        .writeAndFlush(new PipedBytes(pool, pipe, Addresses.descriptorOf(to)));
         if (!sent.isSuccess()) {
             writable(false);
             sent.addListener(

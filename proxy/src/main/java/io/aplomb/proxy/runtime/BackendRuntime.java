@@ -420,7 +420,7 @@ public final class BackendRuntime implements ProxyFacts {
     }
 
     private void wakeServers() {
-        if (nowMs() < wakeMs) {
+        if (wakeMs == Long.MAX_VALUE || nowMs() < wakeMs) {
             return;
         }
         wakeMs = Long.MAX_VALUE;

@@ -1,6 +1,7 @@
 package io.aplomb.proxy.session;
 
 import io.aplomb.model.proxy.SocketOptions.Splice;
+import io.aplomb.proxy.net.Output;
 import io.aplomb.proxy.net.Splicer;
 import io.aplomb.proxy.runtime.BackendRuntime;
 import io.aplomb.proxy.runtime.Counter;
@@ -53,7 +54,7 @@ public final class SplicedDirection implements Splicer.Owner {
     }
 
     /** Begins to splice, if the frontend or the backend asks for it. */
-    public void start(Entrance entrance, Channel from, Channel to) {
+    public void start(Entrance entrance, Channel from, Output to) {
         always = isWritten(direction, entrance, stream);
         if (isAsked(direction, entrance, stream)) {
             Splicer.start(entrance.session().loop(), from, to, this);

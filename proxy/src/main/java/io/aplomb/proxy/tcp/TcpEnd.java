@@ -1,6 +1,8 @@
 package io.aplomb.proxy.tcp;
 
+import io.aplomb.base.Check;
 import io.aplomb.proxy.net.Loop;
+import io.aplomb.proxy.net.Output;
 import io.aplomb.proxy.session.Input;
 import io.aplomb.proxy.session.SessionView;
 import io.aplomb.proxy.tls.HalfClose;
@@ -21,10 +23,9 @@ final class TcpEnd {
 
     private final Loop loop;
 
-    private @Nullable ChannelHandlerContext context;
+    private @Nullable Output output;
     private @Nullable ByteBuf input;
     private boolean reading = true;
-    private boolean unflushed;
     private boolean inputEnded;
     private boolean outputEnded;
     private boolean closed;
@@ -34,23 +35,23 @@ final class TcpEnd {
     }
 
     void attach(ChannelHandlerContext ctx) {
-        context = ctx;
+        output = new Output(ctx);
     }
 
     boolean isAttached() {
-        return context != null;
+        return output != null;
+    }
+
+    Output output() {
+        return Check.present(output, "pipeline");
     }
 
     ChannelHandlerContext context() {
-        ChannelHandlerContext present = context;
-        if (present == null) {
-            throw new IllegalStateException("not in a pipeline yet");
-        }
-        return present;
+        return output().context();
     }
 
     Channel channel() {
-        return context().channel();
+        return output().channel();
     }
 
     // ---- input
@@ -61,7 +62,6 @@ final class TcpEnd {
     }
 
     void received(ByteBuf bytes) {
-
         input = Input.append(input, bytes);
     }
 
@@ -75,7 +75,7 @@ final class TcpEnd {
 
     /** What is shown of it beside its owner's figures. */
     SessionView.Side view(long totalBytes, long leftMs) {
-        return context == null
+        return output == null
                 ? SessionView.Side.NONE
                 : SessionView.Side.of(channel(), bufferedBytes(), totalBytes, leftMs);
     }
@@ -128,16 +128,13 @@ final class TcpEnd {
             return 0;
         }
         int count = bytes.readableBytes();
-        ChannelHandlerContext ctx = context();
-        ChannelFuture _ = ctx.write(bytes, ctx.voidPromise());
-        unflushed = true;
+        output().write(loop.compact(bytes), loop);
         return count;
     }
 
     void flush() {
-        if (unflushed) {
-            unflushed = false;
-            loop.flushSoon(context());
+        if (output != null) {
+            output.flushSoon(loop);
         }
     }
 
@@ -147,7 +144,6 @@ final class TcpEnd {
             return;
         }
         outputEnded = true;
-        unflushed = false;
         ChannelFuture last = context().writeAndFlush(Unpooled.EMPTY_BUFFER);
         last.addListener(
                 _ -> {
@@ -186,10 +182,9 @@ final class TcpEnd {
 
     void close() {
         dropInput();
-        if (!closed && context != null) {
+        if (!closed && output != null) {
             closed = true;
-            context.flush();
-            ChannelFuture _ = context.close();
+            ChannelFuture _ = context().flush().close();
         }
     }
 

@@ -428,7 +428,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
             StickRules.onResponse(Check.present(stream.backendRuntime(), "backend"), stream);
         }
         SplicedDirection.requests(stream, client::isFlowing, this::requestSpliced)
-                .start(entrance, client.channel(), channel);
+                .start(entrance, client.channel(), server.output());
 
         clientRead();
         if (!stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
@@ -537,7 +537,7 @@ public final class TcpSession extends ChannelInboundHandlerAdapter
     private void endResponseInspection() {
         responseInspected = true;
         SplicedDirection.responses(stream, server()::isFlowing, this::serverRead)
-                .start(entrance, server().channel(), client.channel());
+                .start(entrance, server().channel(), client.output());
     }
 
     private void requestSpliced() {
