@@ -39,7 +39,10 @@ http { access_log off; keepalive_requests 1000000000;
   uwsgi_temp_path $out/nginx/pu; scgi_temp_path $out/nginx/ps;
   upstream o { server 127.0.0.1:19080; keepalive 256; keepalive_requests 1000000000; }
   server { listen 127.0.0.1:19083 backlog=4096;
-    location / { proxy_pass http://o; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_buffering on; } } }
+    location / { proxy_pass http://o; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_buffering on; } }
+  upstream lean { server 127.0.0.1:19078; keepalive 256; keepalive_requests 1000000000; }
+  server { listen 127.0.0.1:19143 backlog=4096;
+    location / { proxy_pass http://lean; proxy_http_version 1.1; proxy_set_header Connection ""; proxy_buffering on; } } }
 EOF
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bench -days 2 -keyout - \
   > "$out/site.pem" 2> "$out/openssl.log"
@@ -52,7 +55,7 @@ end
 EOF
 
 # The port of HTTP; mode tcp is 10 above it, statistics 20, TLS 30, splicing 40, HTTP/2 to the origin 50; to the
-# origin of lean.c 60, and 70 in mode tcp.
+# origin of lean.c 60, and 70 in mode tcp; splicing in mode http 80.
 declare -A pid port=([haproxy]=19081 [aplomb]=19082 [nginx]=19083 [relay]=19084)
 configuration() { # PORT
   cat <<EOF
@@ -84,6 +87,10 @@ listen copied
 listen spliced
     mode tcp
     bind 127.0.0.1:$(($1 + 40))
+    option splice-response
+    server o1 127.0.0.1:19080
+listen spliced-bodies
+    bind 127.0.0.1:$(($1 + 80))
     option splice-response
     server o1 127.0.0.1:19080
 listen multiplexed
@@ -170,6 +177,7 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
     tcp) by_wrk "$3" "http://127.0.0.1:$((at + 10))/small" ;;
     tcp-1m) by_wrk "$3" "http://127.0.0.1:$((at + 10))/1m" ;;
     splice-1m) by_wrk "$3" "http://127.0.0.1:$((at + 40))/1m" ;;
+    http-splice-1m) by_wrk "$3" "http://127.0.0.1:$((at + 80))/1m" ;;
     tls) by_wrk "$3" "https://127.0.0.1:$((at + 30))/small" ;;
     tls-1m) by_wrk "$3" "https://127.0.0.1:$((at + 30))/1m" ;;
     tls-full) by_s_time "$3" $((at + 30)) -new ;;
