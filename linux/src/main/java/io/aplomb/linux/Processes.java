@@ -114,7 +114,7 @@ public final class Processes {
         String executable = Files.readSymbolicLink(Path.of("/proc/self/exe")).toString();
         List<String> arguments = zeroTerminated(Path.of("/proc/self/cmdline"));
         List<String> environment = new ArrayList<>(extraEnvironment);
-        for (String variable : zeroTerminated(Path.of("/proc/self/environ"))) {
+        for (String variable : environment()) {
             String prefix = variable.substring(0, variable.indexOf('=') + 1);
             if (!prefix.isEmpty()
                     && extraEnvironment.stream().noneMatch(extra -> extra.startsWith(prefix))) {
@@ -122,6 +122,11 @@ public final class Processes {
             }
         }
         return spawn(executable, arguments, environment);
+    }
+
+    /** What this process was started with, in the form that {@link #spawn} takes. */
+    public static List<String> environment() throws IOException {
+        return zeroTerminated(Path.of("/proc/self/environ"));
     }
 
     /**
@@ -160,6 +165,11 @@ public final class Processes {
             String executable, List<String> arguments, List<String> environment, int standardInput)
             throws SystemCallException {
         return spawnAlone(executable, arguments, environment, standardInput, STANDARD_OUTPUT);
+    }
+
+    /** Whether the C library lets {@link #spawnAlone} keep all descriptors from the child. */
+    public static boolean canSpawnAlone() {
+        return Spawn.ACTIONS_CLOSE_FROM.isPresent();
     }
 
     /**
