@@ -78,7 +78,8 @@ class MasterModeTest {
     }
 
     @Test
-    void reload_asAnotherUser_keepsTheCertificatesThatOnlyRootReads() throws Exception {
+    void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
+            throws Exception {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
         Path pem = Launcher.built().resolveSibling("proxy/src/test/resources/tls/self-pkcs8.pem");
         Path closed = chmod(Files.createDirectory(folder.resolve("closed")), "rwx------");
@@ -98,7 +99,7 @@ class MasterModeTest {
                 start(
                         "uid 65534\n gid 65534\nfrontend tls\n bind 127.0.0.1:%d ssl crt %s crt %s crt %s"
                                 .formatted(Ports.free(), secret, hidden, closed),
-                        "-W -S DIR/master");
+                        "-S DIR/master");
         Path config = chmod(folder.resolve("0.cfg"), "rw-------");
         awaitSocket("master");
         Patience.await(
@@ -124,7 +125,7 @@ class MasterModeTest {
         chmod(Files.copy(pem, secret), "rw-------");
         assertThat(ask("master", "reload"))
                 .startsWith("Success=0")
-                .contains(secret + " has changed since the start");
+                .contains(secret + " has changed since it was read");
 
         chmod(secret, "rw-r--r--");
         assertThat(ask("master", "reload")).startsWith("Success=1");

@@ -5,6 +5,7 @@ import io.aplomb.http.HttpHead;
 import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.Lifecycle;
+import io.aplomb.model.proxy.Proxy;
 import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.proxy.admin.Liveness;
 import io.aplomb.proxy.admin.SessionDirectory;
@@ -267,11 +268,29 @@ public final class ProxyEngine {
      *     the new configuration
      * @throws BindFailure when a new address cannot be bound; the old configuration stays in force
      */
-    public synchronized void reload(Plan plan, Consumer<RunningProxies> adopted)
+    public void reload(Plan plan, Consumer<RunningProxies> adopted) throws BindFailure {
+        reload(plan, InheritedSockets.none(), adopted);
+    }
+
+    /** The lines of a plan that nothing listens for yet. */
+    synchronized List<Bind> newBinds(Plan plan) {
+        List<Bind> binds = new ArrayList<>();
+        for (Proxy proxy : plan.config().proxies()) {
+            if (proxy.frontend() != null && !proxy.disabled()) {
+                binds.addAll(proxy.frontend().binds());
+            }
+        }
+        plan.services().forEach(service -> binds.add(service.bind()));
+        binds.removeIf(bind -> listeners.containsKey(ListenKey.of(bind)));
+        return binds;
+    }
+
+    /** A reload with sockets that were bound elsewhere, as far as they fit. */
+    synchronized void reload(Plan plan, InheritedSockets bound, Consumer<RunningProxies> adopted)
             throws BindFailure {
         Check.state(!draining, "a program that ends takes no configuration up");
         Generation next = generation(plan);
-        Map<ListenKey, Listener> opened = bind(next, InheritedSockets.none());
+        Map<ListenKey, Listener> opened = bind(next, bound);
         boolean done = false;
         try {
             adopted.accept(next.proxies());

@@ -1,6 +1,7 @@
 package io.aplomb.proxy;
 
 import io.aplomb.base.Clock;
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.ProxyConfig;
 import io.aplomb.model.proxy.StatsSocket;
 import io.aplomb.proxy.admin.CommandSession;
@@ -20,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,7 +155,17 @@ public final class ProxyServer {
      *
      * @throws ServerStartException when it cannot be had: the running one stays as it was
      */
-    public synchronized void reload(ProxyConfig next) throws ServerStartException {
+    public void reload(ProxyConfig next) throws ServerStartException {
+        reload(next, _ -> InheritedSockets.none());
+    }
+
+    /**
+     * The same for a process that may not bind every address.
+     *
+     * @param binder is asked for the sockets of new lines; what it leaves out is bound here
+     */
+    public synchronized void reload(ProxyConfig next, Function<List<Bind>, InheritedSockets> binder)
+            throws ServerStartException {
         if (ending) {
             throw new ServerStartException(null, "the program is ending");
         }
@@ -161,10 +173,12 @@ public final class ProxyServer {
         HostNames names = HostNames.resolve(next, engine.proxies(), saved);
         LoadedTlsContexts tls = tlsOf(next);
         Map<String, StickTable> tables = services.tablesFor(next);
-        try {
+        ProxyEngine.Plan plan = new ProxyEngine.Plan(next, tls, services.listeners(next, tls));
+        try (InheritedSockets bound = binder.apply(engine.newBinds(plan))) {
             services.intake().prepare(next.logs().forwards());
             engine.reload(
-                    new ProxyEngine.Plan(next, tls, services.listeners(next, tls)),
+                    plan,
+                    bound,
                     proxies -> {
                         names.applyTo(proxies);
                         saved.applyTo(proxies, services.nowMs());

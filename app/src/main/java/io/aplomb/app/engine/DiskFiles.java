@@ -8,7 +8,6 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -41,13 +40,13 @@ public record DiskFiles(Path directory) implements NginxFiles {
         if (StartupFiles.isDirectory(place)) {
             return Kind.DIRECTORY;
         }
-        return Files.isReadable(place) || StartupFiles.has(place) ? Kind.FILE : Kind.ABSENT;
+        return StartupFiles.isReadable(place) ? Kind.FILE : Kind.ABSENT;
     }
 
     @Override
     public Content read(String path) {
         try {
-            return new Content.Octets(Bytes.of(Files.readAllBytes(directory.resolve(path))));
+            return new Content.Octets(Bytes.of(StartupFiles.current(directory.resolve(path))));
         } catch (NoSuchFileException e) {
             return new Content.Unreadable("No such file or directory");
         } catch (AccessDeniedException e) {

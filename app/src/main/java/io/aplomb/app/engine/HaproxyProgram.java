@@ -2,6 +2,7 @@ package io.aplomb.app.engine;
 
 import io.aplomb.app.desk.Desk;
 import io.aplomb.app.process.Privileges;
+import io.aplomb.app.proxy.ConfigurationFiles;
 import io.aplomb.app.proxy.ProxyProgram;
 import io.aplomb.app.proxy.ProxyProgram.Notice;
 import io.aplomb.app.proxy.ProxyProgram.Reload;
@@ -18,6 +19,7 @@ import io.aplomb.formats.haproxy.compile.LoadResult;
 import io.aplomb.formats.haproxy.syntax.ConfigSource;
 import io.aplomb.formats.nginx.compile.NginxConfig;
 import io.aplomb.linux.ProcessFlags;
+import io.aplomb.model.proxy.Bind;
 import io.aplomb.model.proxy.GlobalSettings;
 import io.aplomb.model.proxy.Lifecycle;
 import io.aplomb.model.proxy.Proxy;
@@ -41,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,26 +68,25 @@ public final class HaproxyProgram implements ProxyProgram {
         return load(setup, Map.of());
     }
 
+    /** What the files say, unless they have errors. */
+    static Optional<ProxyConfig> configuration(Setup setup) {
+        return Optional.ofNullable(new HaproxyProgram("").load(setup, Map.of()).config);
+    }
+
     /**
      * @param instead octets that count instead of those of a file
      */
     private LoadedConfiguration load(Setup setup, Map<Path, byte[]> instead) {
         List<ConfigSource> sources = new ArrayList<>();
-        for (Path file : setup.files()) {
+        for (Path name : setup.files()) {
+            Path reading = name;
             try {
-                byte[] given = instead.get(file.toAbsolutePath());
-                byte[] octets = given == null ? read(file) : given;
-                sources.add(
-                        new ConfigSource(
-                                file.toString(), new String(octets, StandardCharsets.ISO_8859_1)));
+                for (Path file : ConfigurationFiles.current(name)) {
+                    reading = file;
+                    sources.add(source(file, instead.get(file.toAbsolutePath())));
+                }
             } catch (IOException e) {
-                return new LoadedConfiguration(
-                        setup,
-                        null,
-                        List.of(
-                                new Notice(
-                                        Severity.ALERT,
-                                        "%s: cannot be read: %s".formatted(file, e))));
+                return unloadable(setup, "%s: cannot be read: %s".formatted(reading, e));
             }
         }
         String host = hostName();
@@ -102,30 +104,39 @@ public final class HaproxyProgram implements ProxyProgram {
                         : HaproxyConfig.load(
                                 sources, MasterSocket.environment(setup), files, options);
         if (result.config() != null && lacksMaster(setup, result.config())) {
-            return new LoadedConfiguration(
+            return unloadable(
                     setup,
-                    null,
-                    List.of(
-                            new Notice(
-                                    Severity.ALERT,
-                                    "Can't use a 'program' section without master worker mode: add -W, or 'master-worker' in global.")));
+                    "Can't use a 'program' section without master worker mode: add -W, or 'master-worker' in global.");
         }
         return new LoadedConfiguration(
                 setup,
+                sources.stream()
+                        .map(each -> Path.of(each.name()).toAbsolutePath().toString())
+                        .toList(),
                 result.config(),
                 result.diagnostics().stream().map(HaproxyProgram::notice).toList());
     }
 
+    private LoadedConfiguration unloadable(Setup setup, String why) {
+        return new LoadedConfiguration(
+                setup, List.of(), null, List.of(new Notice(Severity.ALERT, why)));
+    }
+
+    private static ConfigSource source(Path file, byte @Nullable [] given) throws IOException {
+        byte[] octets = given == null ? read(file) : given;
+        return new ConfigSource(file.toString(), new String(octets, StandardCharsets.ISO_8859_1));
+    }
+
     /** Where it cannot be seen whether the file was replaced, a reload must not seem to succeed. */
     private static byte[] read(Path file) throws IOException {
-        return Files.exists(file) ? StartupFiles.bytes(file) : Files.readAllBytes(file);
+        return Files.exists(file) ? StartupFiles.bytes(file) : StartupFiles.current(file);
     }
 
     private static Notice unchecked(Path file) {
         return new Notice(
                 Severity.WARNING,
                 file
-                        + " is still the file of the start: the 'user' of the process may not enter its directory. If another file has taken its name, restart.");
+                        + " is still the file that was read last: the 'user' of the process may not enter its directory. If another file has taken its name, restart.");
     }
 
     private static boolean lacksMaster(Setup setup, ProxyConfig config) {
@@ -168,6 +179,18 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
+    /** As in HAProxy, only master mode leaves a process that is root. */
+    private static RootAccess keepRoot(Setup setup, GlobalSettings global) throws StartException {
+        RootAccess root = new RootAccess();
+        try {
+            Privileges.successor(identity(global.process()))
+                    .ifPresent(user -> root.keep(user, global.threads(), setup));
+            return root;
+        } catch (IOException unknown) {
+            throw new StartException(String.valueOf(unknown.getMessage()), unknown);
+        }
+    }
+
     private static Privileges.Identity identity(GlobalSettings.ProcessSettings process) {
         return new Privileges.Identity(
                 process.user(), process.group(), process.uid(), process.gid());
@@ -192,15 +215,21 @@ public final class HaproxyProgram implements ProxyProgram {
         }
     }
 
-    /** A configuration read once; a reload reads the same files again. */
+    /** A configuration read once; a reload reads the same files and folders again. */
     private final class LoadedConfiguration implements Loaded {
 
         private final Setup setup;
+        private final List<String> files;
         private final @Nullable ProxyConfig config;
         private final List<Notice> notices;
 
-        LoadedConfiguration(Setup setup, @Nullable ProxyConfig config, List<Notice> notices) {
+        LoadedConfiguration(
+                Setup setup,
+                List<String> files,
+                @Nullable ProxyConfig config,
+                List<Notice> notices) {
             this.setup = setup;
+            this.files = files;
             this.config = config;
             this.notices = List.copyOf(notices);
         }
@@ -268,7 +297,9 @@ public final class HaproxyProgram implements ProxyProgram {
                 throw new StartException("the configuration has errors");
             }
             prepareProcess(config.global());
-            InheritedSockets inherited = inherit(setup, setup.master() || master());
+            boolean master = setup.master() || master();
+            RootAccess root = master ? keepRoot(setup, config.global()) : new RootAccess();
+            InheritedSockets inherited = inherit(setup, master);
             EventJournal events = EventJournal.open(setup.environment(), "proxy");
             try (inherited) {
                 ServerOptions options =
@@ -277,7 +308,8 @@ public final class HaproxyProgram implements ProxyProgram {
                         ProxyServer.start(config, options, SystemClock.INSTANCE, inherited);
                 server.startupLogs(Notice.lines(notices));
                 events.tell(EventKind.PROCESS_STARTED, NAME, "");
-                return new RunningServer(setup, config.global().process(), server, events);
+                return new RunningServer(
+                        setup, files, config.global().process(), server, events, root);
             } catch (ServerStartException e) {
                 events.close();
                 throw new StartException(located(e), e);
@@ -294,28 +326,30 @@ public final class HaproxyProgram implements ProxyProgram {
         private final EventJournal events;
         private final Desk desk;
         private final Programs programs;
+        private final RootAccess root;
+        private volatile List<String> files;
         private volatile int exitStatus;
 
         RunningServer(
                 Setup setup,
+                List<String> files,
                 GlobalSettings.ProcessSettings process,
                 ProxyServer server,
-                EventJournal events) {
+                EventJournal events,
+                RootAccess root) {
             this.setup = setup;
+            this.files = files;
             this.process = process;
             this.server = server;
             this.events = events;
+            this.root = root;
             this.programs = new Programs(setup.directory(), this::programFailed);
-            this.desk =
-                    Desk.open(
-                            setup.environment(),
-                            "proxy",
-                            new ProxyAttendant(
-                                    server,
-                                    setup.files().stream()
-                                            .map(file -> file.toAbsolutePath().toString())
-                                            .toList(),
-                                    this));
+            this.desk = Desk.open(setup.environment(), "proxy", new ProxyAttendant(server, this));
+        }
+
+        @Override
+        public List<String> names() {
+            return files;
         }
 
         @Override
@@ -350,6 +384,7 @@ public final class HaproxyProgram implements ProxyProgram {
 
         private List<Notice> dropPrivileges() throws StartException {
             try {
+                root.awaitPorter();
                 StartupFiles.holdOpen();
                 Optional<String> remarks = Privileges.drop(identity(process));
                 StartupFiles.seal();
@@ -375,6 +410,10 @@ public final class HaproxyProgram implements ProxyProgram {
         /** By signals and by the desk, one at a time. */
         @Override
         public synchronized Reload reload() {
+            return root.reload(this::reload);
+        }
+
+        private Reload reload(Function<List<Bind>, InheritedSockets> binder) {
             LoadedConfiguration next = load(setup, Map.of());
             if (next.config == null) {
                 return new Reload(false, next.notices());
@@ -383,7 +422,8 @@ public final class HaproxyProgram implements ProxyProgram {
                 return refused(next, ProxyRun.NO_LISTENER);
             }
             try {
-                server.reload(next.config);
+                server.reload(next.config, binder);
+                files = next.files;
                 List<Notice> notices = new ArrayList<>(next.notices());
                 KernelLimits.apply(next.config.global())
                         .forEach(each -> notices.add(new Notice(Severity.WARNING, each.text())));

@@ -18,11 +18,13 @@ import java.util.stream.Collectors;
 final class ProxyAttendant implements Attendant {
 
     private final ProxyServer server;
-    private final List<String> configuration;
     private final Files files;
 
-    /** The files that a load balancer was started with. */
+    /** The files of a load balancer's configuration. */
     interface Files {
+        /** Of those in force; absolute. */
+        List<String> names();
+
         /** Takes them up again, or leaves all as it is. */
         Reload reload();
 
@@ -30,17 +32,14 @@ final class ProxyAttendant implements Attendant {
         Reload check(Path file, byte[] octets);
     }
 
-    /**
-     * @param configuration the names of the files
-     */
-    ProxyAttendant(ProxyServer server, List<String> configuration, Files files) {
+    ProxyAttendant(ProxyServer server, Files files) {
         this.server = server;
-        this.configuration = List.copyOf(configuration);
         this.files = files;
     }
 
     @Override
     public ProcessPart part() {
+        List<String> configuration = files.names();
         ProcessPart plain = ProcessPart.of("proxy", configuration);
         return new ProcessPart(
                 plain.component(),

@@ -63,6 +63,20 @@ public final class Privileges {
     }
 
     /**
+     * The user for whom {@link #drop} would give root up; empty where it would not.
+     *
+     * @throws IOException for a name that this machine does not know
+     */
+    public static OptionalInt successor(Identity wanted) throws IOException {
+        OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
+        boolean drops =
+                uid.orElse(ROOT) != ROOT
+                        && Processes.getuid() == ROOT
+                        && !isMissing(uid, IdMap.users());
+        return drops ? uid : OptionalInt.empty();
+    }
+
+    /**
      * Looks the names up and changes nothing.
      *
      * @throws IOException for one that this machine does not know

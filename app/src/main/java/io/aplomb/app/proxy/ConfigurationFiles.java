@@ -1,12 +1,11 @@
 package io.aplomb.app.proxy;
 
+import io.aplomb.proxy.tls.StartupFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** From what {@code -f} names to the files to read. */
 public final class ConfigurationFiles {
@@ -46,11 +45,18 @@ public final class ConfigurationFiles {
         return files;
     }
 
+    /** The files that a name stands for now, at the start or at a reload. */
+    public static List<Path> current(Path name) throws IOException {
+        return StartupFiles.isDirectory(name)
+                ? StartupFiles.list(name).stream()
+                        .filter(ConfigurationFiles::isConfiguration)
+                        .toList()
+                : List.of(name);
+    }
+
     private static List<Path> inside(Path folder) throws MissingException {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(ConfigurationFiles::isConfiguration)
-                    .sorted(Comparator.comparing(path -> path.getFileName().toString()))
-                    .toList();
+        try {
+            return current(folder);
         } catch (IOException unreadable) {
             throw new MissingException(
                     "Cannot open configuration directory "
@@ -62,6 +68,6 @@ public final class ConfigurationFiles {
 
     private static boolean isConfiguration(Path path) {
         String name = path.getFileName().toString();
-        return name.endsWith(".cfg") && !name.startsWith(".") && Files.isRegularFile(path);
+        return name.endsWith(".cfg") && !name.startsWith(".");
     }
 }

@@ -24,7 +24,8 @@ public interface ProxyProgram {
     /**
      * What the command line says about one run.
      *
-     * @param files the configuration files in reading order, folders already expanded
+     * @param files what {@code -f} names, in reading order; a folder stands for the files that it
+     *     has at each reading ({@link ConfigurationFiles#current})
      * @param directory where relative paths start ({@code -C}); absolute
      * @param environment for {@code ${NAME}} in the configuration
      * @param maxConnections {@code -n}; stands above {@code global maxconn}

@@ -99,8 +99,8 @@ public final class ProxyRun {
         if (arguments.files().isEmpty()) {
             throw new UsageException("no configuration file given: use -f FILE");
         }
-        Setup setup = setup(arguments);
-        if (setup.files().isEmpty()) {
+        Setup setup = setup(arguments, environment);
+        if (ConfigurationFiles.expand(arguments.files(), setup.directory()).isEmpty()) {
             throw new UsageException("no *.cfg file in " + String.join(", ", arguments.files()));
         }
         if (engine.isEmpty()) {
@@ -123,10 +123,10 @@ public final class ProxyRun {
         return holds ? OK : FAILED;
     }
 
-    private Setup setup(HaproxyArguments arguments) throws ConfigurationFiles.MissingException {
+    static Setup setup(HaproxyArguments arguments, Map<String, String> environment) {
         Path directory = Path.of(arguments.directory().orElse("")).toAbsolutePath().normalize();
         return new Setup(
-                ConfigurationFiles.expand(arguments.files(), directory),
+                arguments.files().stream().map(directory::resolve).toList(),
                 directory,
                 environment,
                 arguments.maxConnections(),

@@ -90,8 +90,11 @@ class ProxyRunTest {
             var _ = Files.writeString(conf.resolve(name), "");
         }
         assertThat(run("-c", "-f", "conf.d", "-f", "a.cfg", "-n", "7")).isZero();
-        assertThat(program.setup().files().stream().map(file -> file.getFileName().toString()))
-                .containsExactly("10.cfg", "B.cfg", "b.cfg", "a.cfg");
+        assertThat(program.setup().files()).containsExactly(conf, folder.resolve("a.cfg"));
+        assertThat(
+                        ConfigurationFiles.current(conf).stream()
+                                .map(file -> file.getFileName().toString()))
+                .containsExactly("10.cfg", "B.cfg", "b.cfg");
         assertThat(program.setup().directory()).isEqualTo(folder);
         assertThat(program.setup().maxConnections()).hasValue(7);
         assertThat(program.setup().environment()).containsEntry("NAME", "value");

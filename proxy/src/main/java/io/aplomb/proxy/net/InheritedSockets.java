@@ -18,7 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Listening sockets of a former process, until bind lines take them. For one thread at a time. */
+/**
+ * Listening sockets of a former process, or those that root has bound for a reload, until bind
+ * lines take them. For one thread at a time.
+ */
 public final class InheritedSockets implements AutoCloseable {
 
     // Linux: <asm-generic/socket.h>, <netinet/in.h>, <net/if.h>.
@@ -30,6 +33,8 @@ public final class InheritedSockets implements AutoCloseable {
     private static final int INTERFACE_NAME_BYTES = 16;
 
     private final Map<Name, List<Integer>> byName = new HashMap<>();
+
+    private final Map<String, List<Integer>> byLine = new HashMap<>();
 
     /** What cannot be changed once a socket is bound. */
     private record Name(SocketAddress address, String device, boolean v6Only, long network) {
@@ -58,6 +63,13 @@ public final class InheritedSockets implements AutoCloseable {
     /** For a process without a predecessor. */
     public static InheritedSockets none() {
         return new InheritedSockets();
+    }
+
+    /** Of {@link BoundSockets}, by the names of their lines. */
+    public static InheritedSockets bound(Map<String, List<Integer>> descriptors) {
+        InheritedSockets sockets = new InheritedSockets();
+        sockets.byLine.putAll(descriptors);
+        return sockets;
     }
 
     /** Of a namespace of {@code ip netns}, or with null of this process. */
@@ -109,6 +121,9 @@ public final class InheritedSockets implements AutoCloseable {
 
     /** Those that listen where a line says; they are the caller's from now on. */
     List<Integer> take(Bind bind, Transport transport) throws IOException {
+        if (!byLine.isEmpty()) {
+            return Objects.requireNonNullElse(byLine.remove(BoundSockets.name(bind)), List.of());
+        }
         if (byName.isEmpty()) {
             return List.of();
         }
@@ -138,5 +153,7 @@ public final class InheritedSockets implements AutoCloseable {
     public void close() {
         byName.values().forEach(SocketTransfer::closeAll);
         byName.clear();
+        byLine.values().forEach(SocketTransfer::closeAll);
+        byLine.clear();
     }
 }

@@ -101,8 +101,7 @@ public final class Listeners {
 
     private void openInet(Listener listener, Bind bind) throws IOException {
         SocketAddress wanted = Addresses.socketAddress(bind.endpoint(), transport);
-        int sockets =
-                transport == Transport.EPOLL && !bind.options().exclusive() ? shards(bind) : 1;
+        int sockets = transport == Transport.EPOLL ? shards(bind, loops.size()) : 1;
         for (int i = 0; i < sockets; i++) {
             ServerChannel channel = newInet(bind, Addresses.isV6(wanted));
             Loop loop = loops.get(i);
@@ -118,12 +117,15 @@ public final class Listeners {
     }
 
     private ServerChannel newInet(Bind bind, boolean v6) throws IOException {
-        return onLoop(
-                () ->
-                        TcpSockets.open(
-                                bind.options().namespace(),
-                                () -> transport.listeningInet(v6),
-                                channel -> setInetOptions(channel, bind, v6)));
+        return onLoop(() -> unbound(bind, v6, transport));
+    }
+
+    /** With the options of its line. On a platform thread. */
+    static ServerChannel unbound(Bind bind, boolean v6, Transport transport) throws IOException {
+        return TcpSockets.open(
+                bind.options().namespace(),
+                () -> transport.listeningInet(v6),
+                channel -> setInetOptions(channel, bind, v6));
     }
 
     /** The caller's thread may be a virtual one, which can enter no namespace. */
@@ -225,9 +227,10 @@ public final class Listeners {
         }
     }
 
-    private int shards(Bind bind) {
-        int asked = bind.options().shards();
-        return asked == 0 ? loops.size() : Math.min(asked, loops.size());
+    /** How many sockets a line has with epoll. */
+    static int shards(Bind bind, int loops) {
+        int asked = bind.options().exclusive() ? 1 : bind.options().shards();
+        return asked == 0 ? loops : Math.min(asked, loops);
     }
 
     private static int backlog(Bind bind) {

@@ -7,16 +7,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * By what a file is known to be another than before, behind whatever symbolic links.
  *
- * @param key the file's number on its disk, null where it is not there
+ * @param key the file's number on its disk, empty where it is not there
  */
-record FileStamp(@Nullable Object key, FileTime modified, long sizeBytes) {
+record FileStamp(String key, FileTime modified, long sizeBytes) {
 
-    static final FileStamp ABSENT = new FileStamp(null, FileTime.fromMillis(0), 0);
+    static final FileStamp ABSENT = new FileStamp("", FileTime.fromMillis(0), 0);
 
     /** Of a file and of its companions. */
     static List<FileStamp> withCompanions(String name, CertificateSearch search) {
@@ -32,7 +31,8 @@ record FileStamp(@Nullable Object key, FileTime modified, long sizeBytes) {
     static FileStamp of(Path file) {
         try {
             BasicFileAttributes found = Files.readAttributes(file, BasicFileAttributes.class);
-            return new FileStamp(found.fileKey(), found.lastModifiedTime(), found.size());
+            return new FileStamp(
+                    String.valueOf(found.fileKey()), found.lastModifiedTime(), found.size());
         } catch (IOException notThere) {
             return ABSENT;
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,6 +61,16 @@ public final class FileWatch implements AutoCloseable {
 
     /** Looks once; a file is taken over when two looks in a row found the same new one. */
     void look() {
+        List<String> changed = changed();
+        if (!changed.isEmpty()) {
+            Renewal renewal = new Renewal();
+            renewal.run(() -> changed.forEach(this::takeOver));
+            renewal.remarks().forEach(remark -> LOG.warn("{}", remark));
+        }
+    }
+
+    private List<String> changed() {
+        List<String> changed = new ArrayList<>();
         for (String name : names()) {
             List<FileStamp> now =
                     FileStamp.withCompanions(name, contexts.files().loader().search());
@@ -68,8 +79,9 @@ public final class FileWatch implements AutoCloseable {
                 continue;
             }
             judged.put(name, now);
-            takeOver(name);
+            changed.add(name);
         }
+        return changed;
     }
 
     private Set<String> names() {

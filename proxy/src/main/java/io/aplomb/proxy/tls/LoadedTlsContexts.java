@@ -91,6 +91,28 @@ public final class LoadedTlsContexts implements TlsContexts {
     public static LoadedTlsContexts load(ProxyConfig config) throws TlsLoadException {
         List<Bind> binds = new ArrayList<>();
         List<Other> others = new ArrayList<>();
+        collect(config, binds, others);
+        return load(
+                config.acmeCertificates(),
+                binds,
+                others,
+                config.global().tls().search(),
+                config.global().tls().tuning());
+    }
+
+    /** For a {@link FileSurvey}: reads the same files, and makes nothing of them. */
+    public static void survey(ProxyConfig config) {
+        List<Bind> binds = new ArrayList<>();
+        List<Other> others = new ArrayList<>();
+        collect(config, binds, others);
+        try {
+            var _ = read(config.acmeCertificates(), binds, others, config.global().tls().search());
+        } catch (TlsLoadException _) {
+            // The proxy gets as far, and tells why.
+        }
+    }
+
+    private static void collect(ProxyConfig config, List<Bind> binds, List<Other> others) {
         for (Proxy proxy : config.proxies()) {
             if (proxy.frontend() != null) {
                 binds.addAll(proxy.frontend().binds());
@@ -109,12 +131,6 @@ public final class LoadedTlsContexts implements TlsContexts {
             }
             section.peers().forEach(peer -> others.add(new Other(peer.tls(), peer.position())));
         }
-        return load(
-                config.acmeCertificates(),
-                binds,
-                others,
-                config.global().tls().search(),
-                config.global().tls().tuning());
     }
 
     static LoadedTlsContexts load(List<Bind> binds, List<Server> servers) throws TlsLoadException {
@@ -133,12 +149,11 @@ public final class LoadedTlsContexts implements TlsContexts {
         }
     }
 
-    private static LoadedTlsContexts load(
+    private static TlsFileReader read(
             List<AcmeCertificate> awaited,
             List<Bind> binds,
             List<Other> others,
-            CertificateSearch search,
-            TlsTuning tuning)
+            CertificateSearch search)
             throws TlsLoadException {
         TlsFileReader reader = new TlsFileReader(TlsFiles.none(search));
         for (AcmeCertificate each : awaited) {
@@ -150,6 +165,17 @@ public final class LoadedTlsContexts implements TlsContexts {
         for (Other other : others) {
             attempt(other, reader::read);
         }
+        return reader;
+    }
+
+    private static LoadedTlsContexts load(
+            List<AcmeCertificate> awaited,
+            List<Bind> binds,
+            List<Other> others,
+            CertificateSearch search,
+            TlsTuning tuning)
+            throws TlsLoadException {
+        TlsFileReader reader = read(awaited, binds, others, search);
         LoadedTlsContexts contexts = new LoadedTlsContexts(binds, reader, tuning);
         for (Bind bind : binds) {
             attempt(bind, contexts::add);

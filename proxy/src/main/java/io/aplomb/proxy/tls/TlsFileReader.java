@@ -87,7 +87,7 @@ final class TlsFileReader {
     private void readCertificate(String file) throws IOException, GeneralSecurityException {
         if (!certificates.containsKey(file)) {
             stamp(file);
-            certificates.put(file, loader.load(file, PemBundle.EMPTY));
+            load(certificates, file, () -> loader.load(file, PemBundle.EMPTY));
         }
     }
 
@@ -100,13 +100,28 @@ final class TlsFileReader {
     private void readTrust(@Nullable String caFile, @Nullable String crlFile)
             throws IOException, GeneralSecurityException {
         if (caFile != null && !authorities.containsKey(caFile)) {
-
             stamp(caFile);
-            authorities.put(caFile, authorities(caFile));
+            load(authorities, caFile, () -> authorities(caFile));
         }
         if (crlFile != null && !revocations.containsKey(crlFile)) {
             stamp(crlFile);
-            revocations.put(crlFile, revocations(crlFile));
+            load(revocations, crlFile, () -> revocations(crlFile));
+        }
+    }
+
+    private interface Loading {
+        PemBundle bundle() throws IOException, GeneralSecurityException;
+    }
+
+    /** A survey goes on: the proxy may itself read a file that is withheld there. */
+    private static void load(Map<String, PemBundle> loaded, String name, Loading loading)
+            throws IOException, GeneralSecurityException {
+        try {
+            loaded.put(name, loading.bundle());
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
+            if (!FileSurvey.CURRENT.isBound()) {
+                throw unusable;
+            }
         }
     }
 

@@ -65,7 +65,7 @@ final class Paths {
             throw line.error(
                     word,
                     "cannot read '%s': Permission denied".formatted(path),
-                    "a reload reads new files as the 'user' of the process: let that user read it, or restart");
+                    "let the 'user' of the process read it, or restart; only in master mode does root read for a reload");
         }
     }
 
