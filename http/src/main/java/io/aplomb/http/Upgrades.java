@@ -60,9 +60,13 @@ public final class Upgrades {
         }
         // A client of HTTP/2 has not chosen the key, and cannot verify the answer.
         return request.majorVersion() == 2
-                ? response.firstValue(WEBSOCKET_ACCEPT)
-                        .equals(acceptOf(request.firstValue(WEBSOCKET_KEY)))
+                ? accepts(response, request.firstValue(WEBSOCKET_KEY))
                 : response.contains(WEBSOCKET_ACCEPT);
+    }
+
+    /** Whether a response has the answer to a WebSocket's key. */
+    public static boolean accepts(HttpHead response, String key) {
+        return response.firstValue(WEBSOCKET_ACCEPT).equals(acceptOf(key));
     }
 
     /**

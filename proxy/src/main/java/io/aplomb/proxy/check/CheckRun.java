@@ -35,6 +35,9 @@ final class CheckRun {
     /** The result if no further step follows. */
     private Finding last = new Finding(CheckStatus.UNKNOWN, 0, "");
 
+    /** The expectation that gave it, if one did. */
+    private CheckStep.@Nullable Expect met;
+
     CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
         this.trace = trace;
         this.plan = plan;
@@ -46,7 +49,8 @@ final class CheckRun {
     CheckResult run() {
         try {
             steps(plan.check().steps());
-            return new CheckResult(last.status(), last.code(), elapsedMs(), last.info());
+            Finding end = met == null ? last : told(met);
+            return new CheckResult(end.status(), end.code(), elapsedMs(), end.info());
         } catch (CheckFailure failure) {
             return new CheckResult(failure.status(), failure.code(), elapsedMs(), failure.info());
         } finally {
@@ -85,6 +89,7 @@ final class CheckRun {
             case CheckStep.Connect connect -> connect(connect, text);
             case CheckStep.Send _, CheckStep.SendFormat _, CheckStep.HttpSend _ -> {
                 conversation().send(step);
+                met = null;
                 last = new Finding(CheckStatus.L7_OK, 0, text.success());
             }
             case CheckStep.Expect expect -> expect(expect, text);
@@ -117,14 +122,22 @@ final class CheckRun {
             throw new CheckFailure(
                     CheckStatus.SOCKET_ERROR, CheckConnection.words(broken) + text.place(step));
         }
-        int code = context.integer(step.statusCode(), found.code());
         if (found.status().isFailure()) {
+            int code = context.integer(step.statusCode(), found.code());
             String info = step.onError() == null ? found.info() : step.onError().render(context);
             throw new CheckFailure(
                     Statuses.named(step.errorStatus(), found.status()), code, text.commented(info));
         }
-        String info = step.onSuccess() == null ? found.info() : step.onSuccess().render(context);
-        last = new Finding(Statuses.named(step.okStatus(), found.status()), code, info);
+        last = found;
+        met = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
+    }
+
+    /** Success in the words of the last expectation, which may read variables set after it. */
+    private Finding told(CheckStep.Expect step) {
+        return new Finding(
+                Statuses.named(step.okStatus(), last.status()),
+                context.integer(step.statusCode(), last.code()),
+                step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
     }
 
     /** A script without a connect step connects to the server as it is configured. */
@@ -137,6 +150,7 @@ final class CheckRun {
 
     private void connect(CheckStep.Connect step, StepText text) throws CheckFailure {
         disconnect();
+        met = null;
         CheckStep.Connect usual = step.defaults() ? plan.usual() : step;
         boolean tls = step.tls() || usual.tls();
         boolean sendProxy = step.sendProxy() || usual.sendProxy();

@@ -11,6 +11,7 @@ import io.aplomb.http.HeadLimits;
 import io.aplomb.http.HeadParser;
 import io.aplomb.http.HttpHead;
 import io.aplomb.http.HttpMethod;
+import io.aplomb.http.Upgrades;
 import io.aplomb.model.proxy.CheckStep;
 import io.aplomb.model.proxy.CheckStep.Expectation;
 import io.aplomb.model.proxy.Server;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class HttpConversation implements Conversation {
     private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
 
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int OK = 200;
     private static final int NOT_FOUND = 404;
 
     /** Their requests carry a length only with a body. */
@@ -46,6 +49,10 @@ final class HttpConversation implements Conversation {
     private final StringBuilder body = new StringBuilder();
     private final ByteBuf in;
     private HttpMethod method = HttpMethod.OTHER;
+
+    /** The key of a WebSocket that the configuration has not chosen; empty for none. */
+    private String ownKey = "";
+
     private boolean answered;
     private boolean ended;
 
@@ -88,7 +95,9 @@ final class HttpConversation implements Conversation {
         }
         method = request.methodToken();
         answered = false;
+        boolean keyless = !request.contains(Upgrades.WEBSOCKET_KEY);
         connection.send(talk.request(request, content));
+        ownKey = keyless ? request.firstValue(Upgrades.WEBSOCKET_KEY) : "";
     }
 
     private HttpHead requestHead(CheckStep.HttpSend send, byte[] content) {
@@ -119,6 +128,7 @@ final class HttpConversation implements Conversation {
     @Override
     public Finding expect(CheckStep.Expect step, StepText text) throws IOException, CheckFailure {
         if (!answered) {
+            in.clear();
             readHead();
         }
         int status = head.status();
@@ -153,6 +163,11 @@ final class HttpConversation implements Conversation {
     }
 
     private Finding ofBody(CheckStep.Expect step) throws IOException, CheckFailure {
+        // As in HAProxy, the status is the first one, and the body that behind interim responses.
+        int status = head.status();
+        while (head.status() < OK && head.status() != SWITCHING_PROTOCOLS) {
+            readHead();
+        }
         while (!ended
                 && !reader.isFinished()
                 && (step.minBytes() > 0 ? body.length() < step.minBytes() : !isInBody(step))) {
@@ -160,7 +175,7 @@ final class HttpConversation implements Conversation {
             takeBody();
         }
         if (!body.isEmpty() && isInBody(step) != step.negated()) {
-            return new Finding(CheckStatus.L7_OK, head.status(), "");
+            return new Finding(CheckStatus.L7_OK, status, "");
         }
         String mismatch =
                 step.negated()
@@ -168,7 +183,7 @@ final class HttpConversation implements Conversation {
                         : "HTTP content check did not match";
         return new Finding(
                 CheckStatus.L7_RESPONSE,
-                head.status(),
+                status,
                 body.isEmpty() ? "HTTP content check could not find a response body" : mismatch);
     }
 
@@ -178,13 +193,13 @@ final class HttpConversation implements Conversation {
 
     private void readHead() throws IOException, CheckFailure {
         HeadParser parser = HeadParser.ofResponses(LIMITS, Compliance.RELAXED);
-        HeadParser.Result parsed = HeadParser.Result.NEED_MORE;
-        in.clear();
+        HeadParser.Result parsed =
+                in.isReadable() ? parser.parse(in, head) : HeadParser.Result.NEED_MORE;
         while (parsed == HeadParser.Result.NEED_MORE && !ended) {
             readMore();
             parsed = parser.parse(in, head);
         }
-        if (parsed != HeadParser.Result.COMPLETE) {
+        if (parsed != HeadParser.Result.COMPLETE || answersAnotherKey()) {
             throw new CheckFailure(CheckStatus.L7_RESPONSE, "");
         }
         if (talk instanceof Talk.Http2) {
@@ -194,6 +209,12 @@ final class HttpConversation implements Conversation {
         reader.begin(Framing.ofResponse(head, method), head.contentLength(), Compliance.RELAXED);
         body.setLength(0);
         takeBody();
+    }
+
+    private boolean answersAnotherKey() {
+        return head.status() == SWITCHING_PROTOCOLS
+                && !ownKey.isEmpty()
+                && !Upgrades.accepts(head, ownKey);
     }
 
     /** A full buffer counts as the end. */
