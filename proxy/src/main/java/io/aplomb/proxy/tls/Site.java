@@ -39,7 +39,21 @@ final class Site {
     private volatile List<Bytes> installedKeys = List.of();
 
     /** All that a site is made of: an equal plan needs no new one. */
-    record Plan(PemBundle identity, TlsServer settings, Trust trust) {}
+    record Plan(PemBundle identity, TlsServer settings, Trust trust) {
+        Plan withVersionsOf(TlsServer.Negotiation other) {
+            TlsServer.Negotiation own = settings.negotiation();
+            TlsServer.Negotiation mixed =
+                    new TlsServer.Negotiation(
+                            own.ciphers(),
+                            own.cipherSuites(),
+                            own.curves(),
+                            other.minVersion(),
+                            other.maxVersion(),
+                            own.alpn(),
+                            own.npn());
+            return new Plan(identity, settings.with(settings.clients(), mixed), trust);
+        }
+    }
 
     /**
      * @param ticketKeys null where no tickets are given out

@@ -54,9 +54,12 @@ final class Sites {
             throws IOException, GeneralSecurityException {
         strict = settings.strictSni();
         for (CertificateList.Entry entry : files.entries(settings)) {
-            Site.Plan plan = files.plan(settings, entry);
-            Site known = byPlan.getOrDefault(plan, former == null ? null : former.byPlan.get(plan));
-            add(known == null ? new Site(plan, tuning, keys) : known, entry.filters());
+            add(siteOf(files.plan(settings, entry), tuning, keys, former), entry.filters());
+        }
+        // The versions on a line of a list hold for its names only, as in HAProxy.
+        for (int i = 0; i < defaults.size() && !strict; i++) {
+            Site.Plan plan = defaults.get(i).plan().withVersionsOf(settings.negotiation());
+            defaults.set(i, siteOf(plan, tuning, keys, former));
         }
         if (defaults.isEmpty() && !strict) {
             throw new GeneralSecurityException("no certificate: 'ssl' needs 'crt FILE'");
@@ -77,8 +80,16 @@ final class Sites {
         }
     }
 
+    private Site siteOf(
+            Site.Plan plan, TlsTuning tuning, @Nullable TicketKeys keys, @Nullable Sites former)
+            throws IOException, GeneralSecurityException {
+        Site known = byPlan.getOrDefault(plan, former == null ? null : former.byPlan.get(plan));
+        Site site = known == null ? new Site(plan, tuning, keys) : known;
+        byPlan.put(plan, site);
+        return site;
+    }
+
     private void add(Site site, List<String> filters) {
-        byPlan.put(site.plan(), site);
         List<String> own = CertificateNames.hosts(site.certificate());
         Named named =
                 new Named(
