@@ -20,6 +20,9 @@ public interface Balancer<C extends Candidate> {
      */
     void update(List<? extends C> candidates);
 
+    /** All servers of the backend, usable or not: their requests are its load. */
+    default void loadOf(List<? extends C> servers) {}
+
     /**
      * Chooses a server, or returns null: there is no candidate, or all that could be chosen are
      * saturated and the request has to wait in the queue of the backend.

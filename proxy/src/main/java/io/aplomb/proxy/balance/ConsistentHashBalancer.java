@@ -23,6 +23,11 @@ final class ConsistentHashBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     @Override
+    public void loadOf(List<? extends C> servers) {
+        ring.loadOf(servers);
+    }
+
+    @Override
     public @Nullable C pick(Selection selection) {
         return selection.hasKey()
                 ? ring.byHash(keyHash.of(selection), selection)

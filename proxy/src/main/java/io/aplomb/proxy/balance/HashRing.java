@@ -22,6 +22,10 @@ final class HashRing<C extends Candidate> {
 
     private final int balanceFactorPercent;
     private List<C> servers = List.of();
+
+    /** Whose requests are in progress; null for those on the ring. */
+    private @Nullable List<C> loaded;
+
     private long[] places = {};
     private long[] weightUpTo = {};
 
@@ -49,6 +53,10 @@ final class HashRing<C extends Candidate> {
         }
         Arrays.sort(places);
         cursor = cursor < 0 ? -1 : survivor(former, cursor);
+    }
+
+    void loadOf(List<? extends C> all) {
+        loaded = List.copyOf(all);
     }
 
     /** Where a place of the former ring is now, or the next one that is left; -1 for none. */
@@ -106,8 +114,9 @@ final class HashRing<C extends Candidate> {
 
     private long inProgress() {
         long sum = 0;
-        for (int i = 0; i < servers.size(); i++) {
-            sum += servers.get(i).activeConnections();
+        List<C> all = loaded == null ? servers : loaded;
+        for (int i = 0; i < all.size(); i++) {
+            sum += all.get(i).activeConnections();
         }
         return sum;
     }

@@ -20,6 +20,11 @@ final class RandomBalancer<C extends Candidate> implements Balancer<C> {
     }
 
     @Override
+    public void loadOf(List<? extends C> servers) {
+        ring.loadOf(servers);
+    }
+
+    @Override
     public @Nullable C pick(Selection selection) {
         C best = null;
         for (int draw = 0; draw < draws; draw++) {

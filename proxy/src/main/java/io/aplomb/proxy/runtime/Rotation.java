@@ -36,6 +36,8 @@ final class Rotation {
         }
         ofActive.update(ofActive.keepsPlaces() ? weighty(servers, false) : active);
         ofBackups.update(backups);
+        ofActive.loadOf(servers);
+        ofBackups.loadOf(servers);
         onBackups = active.isEmpty() && !backups.isEmpty();
         members = Set.copyOf(onBackups ? backups : active);
     }

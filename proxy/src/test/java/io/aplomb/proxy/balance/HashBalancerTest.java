@@ -92,6 +92,18 @@ class HashBalancerTest {
     }
 
     @Test
+    void boundedLoad_requestsOnAServerThatLeft_widenTheBound() {
+        Balancer<FakeServer> balancer = Balancers.consistentHash(HASH, 150);
+        balancer.update(five.subList(1, 5));
+        balancer.loadOf(five);
+        five.getFirst().connections = 100;
+        FakeServer home = Objects.requireNonNull(balancer.pick(keyed("hot")));
+        home.connections = 20;
+
+        assertThat(balancer.pick(keyed("hot"))).isSameAs(home);
+    }
+
+    @Test
     void keyAbsent_bothHashTypes_everyServerGetsRequests() {
         for (Balancer<FakeServer> balancer :
                 List.<Balancer<FakeServer>>of(
