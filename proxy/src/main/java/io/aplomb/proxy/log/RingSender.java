@@ -91,6 +91,7 @@ final class RingSender implements AutoCloseable {
 
     private void run() {
         try (link) {
+            connect();
             while (true) {
                 RingBuffer.Lines lines = buffer.from(next);
                 if (!lines.lines().isEmpty()) {
@@ -103,6 +104,15 @@ final class RingSender implements AutoCloseable {
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Before there is a line, as HAProxy does: the receiver sees at once who is there. */
+    private void connect() {
+        try {
+            link.send(new byte[0]);
+        } catch (IOException away) {
+            // The first line tries again.
         }
     }
 
