@@ -384,7 +384,9 @@ final class Exchange implements Dispatch.Owner {
         if (lease.connection() == null || (upload.isFinished() && !upload.isTunnel())) {
             return;
         }
-
+        if (download.dropsUpload()) {
+            upload.discard(client);
+        }
         if (!upload.pump(client, server())) {
             answer(upload.failure());
             // The server's connection brought us here, so no read of the client's will flush.
@@ -765,7 +767,10 @@ final class Exchange implements Dispatch.Owner {
             case AWAITING_RESPONSE -> {
                 if (download.endInspection()) {
                     client.flush();
-                } else if (download.isWaiting() || !retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
+                } else if (download.isWaiting()) {
+                    answer(ErrorKind.RESPONSE_WAIT_TIMEOUT);
+                    client.flush();
+                } else if (!retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
                     answer(ErrorKind.RESPONSE_TIMEOUT);
                     client.flush();
                 }

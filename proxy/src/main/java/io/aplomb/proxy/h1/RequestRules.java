@@ -134,7 +134,9 @@ final class RequestRules implements BufferedBodies {
 
     /** Waits for the body where an option wants it before the rules. */
     private Verdict buffering() {
-        return stream.hasRequestBody() || !BodyWait.precedesRules(stream, inBackend)
+        return stream.hasRequestBody()
+                        || !BodyWait.precedesRules(stream, inBackend)
+                        || (!inBackend && RequestPhases.monitorOf(stream) != null)
                 ? Plain.CONTINUE
                 : new Verdict.WaitForBody(timeouts.wholeRequestMs(), 0);
     }

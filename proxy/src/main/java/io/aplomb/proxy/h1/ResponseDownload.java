@@ -645,7 +645,7 @@ final class ResponseDownload implements SplicedBody.Source {
     private boolean awaitUpload(ServerConnection server) {
         boolean received = exchange.upload().isFinished();
         boolean goesOn = received ? server.hasUnsent() : mayOutlast(stream.requestBuffer());
-        if (!goesOn || endsByClose() || !server.isQuiet()) {
+        if (!goesOn || endsByClose() || !(server.isQuiet() || (!received && dropsUpload()))) {
             return false;
         }
         // The server may take the rest of the body for a request, and the next one for its end.
@@ -654,6 +654,17 @@ final class ResponseDownload implements SplicedBody.Source {
             server.whenSent(this::endsWithUpload);
         }
         return true;
+    }
+
+    /** Whether the server has left a body so short that reading it is cheaper than a close. */
+    boolean dropsUpload() {
+        HttpHead request = stream.requestBuffer();
+        return over
+                && clientKeeps
+                && exchange.server().inputEnded()
+                && request.majorVersion() == 1
+                && request.contentLength() > 0
+                && request.contentLength() <= exchange.session().bufferBytes();
     }
 
     private boolean awaitEndOfStream(ServerConnection server) {

@@ -52,6 +52,8 @@ public enum ErrorKind {
     BAD_RESPONSE(502, Cause.PROXY, Phase.HEADERS, Side.SERVER),
     /** The response's head did not come in {@code timeout server}. */
     RESPONSE_TIMEOUT(504, Cause.SERVER_TIMEOUT, Phase.HEADERS, Side.SERVER),
+    /** The body of a response that a rule waits for did not come in time. */
+    RESPONSE_WAIT_TIMEOUT(504, Cause.SERVER_TIMEOUT, Phase.REQUEST, Side.SERVER),
     /** The client left while the server was thinking. */
     RESPONSE_ABORTED(400, Cause.CLIENT_ABORT, Phase.HEADERS, Side.CLIENT_GONE),
     /** The client left during the transfer. */

@@ -178,8 +178,8 @@ public final class RequestPhases {
         if (request == null) {
             return Verdict.Plain.CONTINUE;
         }
-        Monitor monitor = part.monitor();
-        if (monitor != null && local(request, monitor.uri()).equals(monitor.uri())) {
+        Monitor monitor = monitorOf(stream);
+        if (monitor != null) {
             stream.ruleState().logLevel(Stream.LOG_SILENT);
             return new Verdict.Monitor(
                     monitor.failWhen().stream().anyMatch(when -> when.holds(stream)));
@@ -187,6 +187,14 @@ public final class RequestPhases {
         capture(request, stream, part.captures().request());
 
         return Verdict.Plain.CONTINUE;
+    }
+
+    /** The frontend's {@code monitor-uri} if the request is for it, else null. */
+    public static @Nullable Monitor monitorOf(Stream stream) {
+        Monitor monitor = stream.frontendRuntime().part().monitor();
+        return monitor != null && local(stream.requestBuffer(), monitor.uri()).equals(monitor.uri())
+                ? monitor
+                : null;
     }
 
     private static void capture(HttpHead request, Stream stream, List<Captures.Slot> slots) {
