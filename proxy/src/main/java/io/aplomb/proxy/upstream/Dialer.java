@@ -97,8 +97,9 @@ public final class Dialer {
                         if (ssl != null) {
                             ReferenceCountUtil.release(ssl.engine());
                         }
+                        Throwable cause = FailedDial.of(connecting, remote);
                         ChannelFuture _ = channel.close();
-                        handler.failed(Connections.causeOf(connecting));
+                        handler.failed(cause);
                         return;
                     }
                     if (greeting != null) {

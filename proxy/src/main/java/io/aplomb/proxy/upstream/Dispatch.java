@@ -481,6 +481,7 @@ public final class Dispatch {
 
     private void tryAgain(ServerRuntime failed, boolean refused) {
         attempts++;
+        stream.serverConnected(false);
         stream.figures().retried();
         stream.timers().forgetConnection();
         BackendPart part = backend().part();
@@ -512,6 +513,7 @@ public final class Dispatch {
         stop();
         previousServer = failed;
         stream.server(null);
+        stream.serverConnected(false);
         persistent = persistent && stream.persistence().isForced();
     }
 

@@ -30,8 +30,10 @@ public final class FailedHandshake extends SSLException {
      */
     public static void note(Throwable cause, Stream stream) {
         StreamConnection side = stream.serverSide();
-        stream.serverConnected(cause instanceof FailedHandshake);
-        if (cause instanceof FailedHandshake failed) {
+        stream.serverConnected(cause instanceof FailedHandshake || cause instanceof FailedDial);
+        if (cause instanceof FailedDial failed) {
+            failed.describeIn(stream);
+        } else if (cause instanceof FailedHandshake failed) {
             TlsFailure failure = TlsFailure.of(failed);
             side.open(
                     Addresses.ipOf(failed.local),

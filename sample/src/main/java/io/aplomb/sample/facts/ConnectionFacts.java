@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConnectionFacts {
 
+    /** The {@link #errorCode} of one that a server refused: HAProxy has no number for that. */
+    int NEVER_OPEN = -1;
+
     /** Who opened it; after the PROXY protocol, who it says. On the server side our own address. */
     @Nullable IpAddress source();
 

@@ -121,10 +121,10 @@ final class ConnectionFetches {
         table.fetch("bc_err")
                 .gives(SINT)
                 .reads(SERVER_CONNECTION)
-                .as(toServer(connection -> Value.of(connection.errorCode())));
+                .as(onceOpen(connection -> Value.of(connection.errorCode())));
         table.fetch("bc_err_str")
                 .reads(SERVER_CONNECTION)
-                .as(toServer(ConnectionFetches::errorText));
+                .as(onceOpen(ConnectionFetches::errorText));
     }
 
     private static void listener(FetchTable table) {
@@ -185,6 +185,10 @@ final class ConnectionFetches {
             ConnectionFacts connection, ToLongFunction<TcpFacts> figure, long divisor) {
         TcpFacts tcp = connection.tcp();
         return tcp == null ? null : Value.of(figure.applyAsLong(tcp) / divisor);
+    }
+
+    private static CompiledFetch onceOpen(Function<ConnectionFacts, Value> read) {
+        return toServer(it -> it.errorCode() == ConnectionFacts.NEVER_OPEN ? null : read.apply(it));
     }
 
     private static CompiledFetch toServer(Function<ConnectionFacts, @Nullable Value> read) {

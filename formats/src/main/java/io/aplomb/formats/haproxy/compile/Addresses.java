@@ -26,6 +26,8 @@ final class Addresses {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{(\\w+)}|(\\w+))");
 
+    private static final Pattern WITH_PATH = Pattern.compile("([^/@]+:\\d+)(/.*)");
+
     private Addresses() {}
 
     static Address parse(Line line, Word word, Set<AddressParser.Rule> rules) throws Refusal {
@@ -86,8 +88,21 @@ final class Addresses {
 
     /** The address of a {@code server} line, where the port may be missing or relative. */
     static Address server(Line line, Word word) throws Refusal {
-        Address address = parse(line, word, AddressParser.SERVER);
+        Address address = parse(line, withoutPath(line, word), AddressParser.SERVER);
         return usable(line, word, address);
+    }
+
+    /** HAProxy 2.6 reads the digits of a port, and passes over a path behind them. */
+    private static Word withoutPath(Line line, Word word) {
+        Matcher parts = WITH_PATH.matcher(word.text());
+        if (!parts.matches()) {
+            return word;
+        }
+        line.warning(
+                word,
+                "'%s' has no effect: a server's address has no path".formatted(parts.group(2)),
+                "to change the path of requests, write: http-request set-path");
+        return new Word(parts.group(1), word.quoted(), word.position(), word.width());
     }
 
     /** All addresses of a {@code bind} line: a list, each with a port or a range of them. */

@@ -24,7 +24,7 @@ public final class KeywordCheck {
 
     /** HAProxy refuses these outright where it only warns of others (cfgparse). */
     private static final Set<String> FATAL_ELSEWHERE =
-            Set.of("bind", "server", "server-template", "default-server");
+            Set.of("server", "server-template", "default-server");
 
     /**
      * What may follow {@code no} and {@code default} (manual, section 4.1 and HAProxy's parser).
