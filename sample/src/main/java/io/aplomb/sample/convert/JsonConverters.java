@@ -56,7 +56,7 @@ final class JsonConverters {
             Json.Node root = Json.read(json);
             Json.Node node = root == null ? null : path.find(root);
             return switch (node) {
-                case Json.Text(String text) -> integer ? integer(text) : Value.of(text);
+                case Json.Text(String text) -> Value.of(text);
                 case Json.Truth(boolean truth) ->
                         integer ? Value.of(truth ? 1L : 0L) : Value.of(truth);
                 case Json.Numeral(String digits) -> number(digits);
