@@ -480,11 +480,13 @@ final class ServerServices
     }
 
     @Override
-    public PreparedReply metrics(Stream stream, boolean mayKeep) {
+    public PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep) {
         HttpHead request = Check.present(stream.requestHead(), "request head");
+        MetricsService service = new MetricsService(reader());
         StatsAnswer answer =
-                new MetricsService(reader())
-                        .answer(
+                stub
+                        ? service.stub(running().proxies(), request.method())
+                        : service.answer(
                                 running().proxies(),
                                 tables.all(),
                                 request.method(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,8 +77,13 @@ class NginxParityTest {
     private static List<String> servedByAplomb(
             String configuration, List<String> requests, EchoServers servers) throws Exception {
         int port = Ports.free();
+        // As the program reads files.
+        String octets =
+                new String(
+                        configuration.getBytes(StandardCharsets.UTF_8),
+                        StandardCharsets.ISO_8859_1);
         try (ServerUnderTest _ =
-                ServerUnderTest.ofNginx(configuration.replace("HERE", "127.0.0.1:" + port))) {
+                ServerUnderTest.ofNginx(octets.replace("HERE", "127.0.0.1:" + port))) {
             return answers(port, requests, servers);
         }
     }

@@ -311,7 +311,7 @@ class NginxServicesTest {
     }
 
     @Test
-    void bodyBytesSent_leavesTheHeadOut() throws Exception {
+    void accessLog_leavesOutHeadsAndLocationsThatAreOff() throws Exception {
         try (DatagramSocket syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 ScriptedServer real = ScriptedServer.answering(OK);
                 ServerUnderTest _ =
@@ -323,6 +323,7 @@ class NginxServicesTest {
         listen 127.0.0.1:%d;
         location / { proxy_pass http://127.0.0.1:%d; }
         location /own { return 200 hello; }
+        location /quiet { access_log off; return 200 unheard; }
     }
     """
                                         .formatted(syslog.getLocalPort(), port, real.port()));
@@ -330,8 +331,24 @@ class NginxServicesTest {
             syslog.setSoTimeout(60_000);
             client.send(get("/")).readMessage();
             assertThat(nextSize(syslog)).isEqualTo("2");
+            client.send(get("/quiet")).readMessage();
             client.send(get("/own")).readMessage();
             assertThat(nextSize(syslog)).isEqualTo("5");
+        }
+    }
+
+    @Test
+    void stubStatus_hasTheLayoutOfNginx() throws Exception {
+        String config = "server { listen 127.0.0.1:%d; location / { stub_status; } }";
+        try (ServerUnderTest _ = ServerUnderTest.ofNginx(config.formatted(port));
+                Wire client = ScriptedClient.connect(port)) {
+            client.send(get("/")).readMessage();
+            client.send("GET / HTTP/1.0\r\nHost: h\r\n\r\n");
+
+            assertThat(client.readToEnd())
+                    .endsWith(
+                            "\nActive connections: 1 \nserver accepts handled requests\n 1 1 2 \n"
+                                    + "Reading: 0 Writing: 1 Waiting: 0 \n");
         }
     }
 

@@ -314,7 +314,7 @@ public final class RunningProxy implements AutoCloseable {
         }
 
         @Override
-        public PreparedReply metrics(Stream stream, boolean mayKeep) {
+        public PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep) {
             return PreparedReply.SILENCE;
         }
 

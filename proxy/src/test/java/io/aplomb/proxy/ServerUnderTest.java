@@ -157,8 +157,9 @@ final class ServerUnderTest implements AutoCloseable {
 
         @Override
         public Kind kind(String path) {
-            // But for the name of a bundle, which is one by not being there.
-            return Files.exists(Path.of(path + ".rsa")) ? Kind.ABSENT : Kind.FILE;
+            // But for those that say otherwise, and a bundle, which is one by not being there.
+            boolean absent = path.matches("/nowhere.*|.*/absent");
+            return absent || Files.exists(Path.of(path + ".rsa")) ? Kind.ABSENT : Kind.FILE;
         }
 
         @Override

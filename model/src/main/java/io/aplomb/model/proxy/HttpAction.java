@@ -232,6 +232,9 @@ public sealed interface HttpAction {
     /** {@code use-service prometheus-exporter}. */
     record PrometheusExporter() implements HttpAction {}
 
+    /** {@code use-service stub-status}: the page of nginx's {@code stub_status}. */
+    record StubStatus() implements HttpAction {}
+
     /** Accepted and without effect here (wait-for-handshake), kept for its position. */
     record NoEffect(String keyword) implements HttpAction {}
 }

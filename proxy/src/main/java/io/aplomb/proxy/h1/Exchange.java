@@ -225,7 +225,8 @@ final class Exchange implements Dispatch.Owner {
             case Plain.DROP -> silentDrop();
             case Verdict.Statistics(Proxy proxy) -> statistics(proxy);
             case Verdict.Cached _ -> download.fromCache();
-            case Verdict.Metrics _ -> page(session.services().metrics(stream, mayKeepClient()));
+            case Verdict.Metrics(boolean stub) ->
+                    page(session.services().metrics(stream, stub, mayKeepClient()));
             case Verdict.Deny _,
                     Verdict.Answer _,
                     Verdict.Redirect _,

@@ -124,9 +124,9 @@ public final class HttpRules {
             case HttpAction.Authenticate(var realm) -> new Verdict.Authenticate(realm, proxy);
             case HttpAction.Return(var reply) -> new Verdict.Answer(reply);
             case HttpAction.Redirect redirect -> redirect(redirect, stream);
-            case HttpAction.PrometheusExporter _ -> {
+            case HttpAction.PrometheusExporter _, HttpAction.StubStatus _ -> {
                 stream.figures().metrics();
-                yield new Verdict.Metrics();
+                yield new Verdict.Metrics(action instanceof HttpAction.StubStatus);
             }
             case HttpAction.AddHeader add -> rewritten(HeaderEdits.add(head, add, scratch), stream);
             case HttpAction.EarlyHint(var name, var value) ->

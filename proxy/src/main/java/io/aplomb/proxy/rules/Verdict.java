@@ -57,8 +57,12 @@ public sealed interface Verdict {
     /** Hand the request to the statistics page of this proxy. */
     record Statistics(Proxy proxy) implements Verdict {}
 
-    /** Hand the request to the metrics exporter. */
-    record Metrics() implements Verdict {}
+    /**
+     * Hand the request to the metrics exporter.
+     *
+     * @param stub only the figures of nginx's {@code stub_status} are wanted
+     */
+    record Metrics(boolean stub) implements Verdict {}
 
     /** Answered by the cache in which {@code cache-use} has found the response. */
     record Cached() implements Verdict {}

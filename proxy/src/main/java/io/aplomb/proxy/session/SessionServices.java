@@ -33,7 +33,7 @@ public interface SessionServices extends BackendLog {
     PreparedReply statistics(Proxy proxy, Stream stream, boolean mayKeep);
 
     /** All metrics in the text format of Prometheus. */
-    PreparedReply metrics(Stream stream, boolean mayKeep);
+    PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep);
 
     /**
      * Asks the name servers of a section for an address of a host.

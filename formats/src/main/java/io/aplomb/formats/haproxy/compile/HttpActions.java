@@ -244,10 +244,13 @@ final class HttpActions {
         if (word.is("prometheus-exporter")) {
             return new HttpAction.PrometheusExporter();
         }
+        if (word.is("stub-status")) {
+            return new HttpAction.StubStatus();
+        }
         throw line.error(
                 word,
                 "service '%s' is not available".formatted(word.text()),
-                "the only one is prometheus-exporter");
+                "there are prometheus-exporter and stub-status");
     }
 
     void nice(ActionTable<HttpAction> table) {

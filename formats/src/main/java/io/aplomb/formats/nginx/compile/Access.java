@@ -30,8 +30,11 @@ final class Access {
         Level level = location.level();
         long bytes = level.bytes("client_max_body_size", DEFAULT_BODY_BYTES, findings);
         if (bytes > 0) {
-            answers.page(
-                    guard.and("req.hdr_val(content-length)", "gt", "" + bytes), location.at(), 413);
+            answers.error(
+                    level,
+                    guard.and("req.hdr_val(content-length)", "gt", "" + bytes),
+                    location.at(),
+                    413);
             // For bodies that do not tell their length.
             if (bytes <= SizeValue.MAX) {
                 rules.add(guard, location.at(), "http-request", "set-max-body", "" + bytes);
@@ -45,7 +48,7 @@ final class Access {
         Word file = level.value("auth_basic_user_file").orElse(null);
         List<Denial> denials = denials(level, guard);
         if (realm == null || file == null || !isAnyEnough(level)) {
-            denials.forEach(each -> answers.page(each.guard(), each.at(), 403));
+            denials.forEach(each -> answers.error(level, each.guard(), each.at(), 403));
         }
         if (realm == null || file == null) {
             return;

@@ -44,6 +44,7 @@ final class AccessLog {
     private final SectionDraft section;
     private final Map<String, Directive> formats;
     private final Findings findings;
+    private boolean formatted;
 
     /**
      * @param formats {@code log_format} lines by name
@@ -67,7 +68,6 @@ final class AccessLog {
      * @param own formats of variables that are otherwise in this kind of block
      */
     void write(Level level, Text text, Map<String, String> own) throws Refusal {
-        boolean formatted = false;
         for (Directive line : level.all("access_log")) {
             Word place = line.at(0);
             List<String> target = target(place);
@@ -75,10 +75,22 @@ final class AccessLog {
                 continue;
             }
             section.add(place, target);
+            line.arguments().stream()
+                    .filter(word -> word.text().startsWith("if="))
+                    .forEach(word -> findings.notice(word, "this has no effect: all are logged"));
             if (!formatted) {
                 String format = text.with(FIGURES).with(own).formatAfterwards(place, format(line));
                 section.add(place, "log-format", format);
                 formatted = true;
+            }
+        }
+    }
+
+    /** {@code access_log off} of the place that answers; after {@link #write}. */
+    void silence(Level level, Guard guard) {
+        for (Directive line : level.all("access_log")) {
+            if (formatted && line.at(0).is("off")) {
+                section.add(guard, line.at(0), "http-after-response", "set-log-level", "silent");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.aplomb.formats.nginx.compile;
 import io.aplomb.formats.nginx.syntax.Directive;
 import io.aplomb.formats.text.Refusal;
 import io.aplomb.formats.text.Word;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,27 +11,43 @@ import java.util.Set;
 /** {@code return}: answers that need no server. */
 final class Answers {
 
-    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+    /** What makes a whole address of a path. */
+    static final String ORIGIN = "$scheme://$host$redirect_port";
 
     /** Closes the connection without an answer. */
     private static final int SILENCE = 444;
 
     private static final Map<String, String> TYPES =
             Map.of(
-                    "html", "text/html",
-                    "txt", "text/plain",
-                    "css", "text/css",
-                    "js", "application/javascript",
-                    "json", "application/json",
-                    "xml", "text/xml",
-                    "svg", "image/svg+xml",
-                    "png", "image/png",
-                    "ico", "image/x-icon");
+                    "html",
+                    "text/html",
+                    "htm",
+                    "text/html",
+                    "txt",
+                    "text/plain",
+                    "css",
+                    "text/css",
+                    "js",
+                    "application/javascript",
+                    "json",
+                    "application/json",
+                    "xml",
+                    "text/xml",
+                    "svg",
+                    "image/svg+xml",
+                    "png",
+                    "image/png",
+                    "ico",
+                    "image/x-icon");
 
     private final SectionDraft rules;
+    private final ErrorAnswers errors;
     private final Findings findings;
 
-    Answers(SectionDraft rules, Findings findings) {
+    Answers(SectionDraft rules, ErrorAnswers errors, Findings findings) {
+        this.errors = errors;
         this.rules = rules;
         this.findings = findings;
     }
@@ -56,52 +73,61 @@ final class Answers {
                     first, "status %d cannot be sent".formatted(status), "choose 200 to 599");
         }
         if (!hasText) {
-            page(guard, first, status);
+            error(level, guard, first, status);
             return;
         }
-        String type = level.value("default_type").map(Word::text).orElse("text/plain");
-        answer(guard, first, status, type, "lf-string", text.format(directive.at(1)));
+        answer(
+                guard,
+                first,
+                reply(status, typeIn(level), "lf-string", text.format(directive.at(1))));
+    }
+
+    /** An error of a place, which may have an {@code error_page} for it. */
+    void error(Level level, Guard guard, Word at, int status) {
+        errors.write(level, guard, at, status);
     }
 
     /** The answer with a page that names the status. */
     void page(Guard guard, Word at, int status) {
-        // RFC 9110 section 15.3.5: there is no content to speak of.
-        String body = status == 204 ? "" : page(status);
-        answer(guard, at, status, "text/html", "string", body);
+        answer(guard, at, reply(status));
     }
 
-    private void answer(Guard guard, Word at, int status, String type, String kind, String body) {
-        String code = Integer.toString(status);
-        if (body.isEmpty()) {
-            rules.add(guard, at, "http-request", "return", "status", code);
-            return;
-        }
-        rules.add(
-                guard,
-                at,
-                "http-request",
-                "return",
-                "status",
-                code,
-                "content-type",
-                type,
-                kind,
-                body);
+    private void answer(Guard guard, Word at, List<String> reply) {
+        List<String> words = new ArrayList<>(List.of("http-request", "return"));
+        words.addAll(reply);
+        rules.add(guard, at, words.toArray(String[]::new));
+    }
+
+    /** What follows {@code return} in a rule, for a page that names the status. */
+    static List<String> reply(int status) {
+        // RFC 9110 section 15.3.5: there is no content to speak of.
+        return reply(status, "text/html", "string", status == 204 ? "" : page(status));
+    }
+
+    static List<String> reply(int status, String type, String kind, String body) {
+        return body.isEmpty()
+                ? List.of("status", "" + status)
+                : List.of("status", "" + status, "content-type", type, kind, body);
     }
 
     /** The answer with a file of this machine, as it is when the configuration is read. */
     void file(Guard guard, Word at, String path) {
+        answer(guard, at, reply(200, typeOf(path), "file", path));
+    }
+
+    static String typeOf(String path) {
         String ending = path.substring(path.lastIndexOf('.') + 1);
-        String type = TYPES.getOrDefault(ending, "application/octet-stream");
-        answer(guard, at, 200, type, "file", path);
+        return TYPES.getOrDefault(ending, "application/octet-stream");
+    }
+
+    /** The type of the texts of a place. */
+    static String typeIn(Level level) {
+        return level.value("default_type").map(Word::text).orElse("text/plain");
     }
 
     /** Sends the client elsewhere; a path becomes a whole address, as nginx has it. */
     void redirect(Guard guard, Word at, String target, int status, Text text) throws Refusal {
-        String whole =
-                target.startsWith("/")
-                        ? text.format(at, "$scheme://$host$redirect_port") + target
-                        : target;
+        String whole = target.startsWith("/") ? text.format(at, ORIGIN) + target : target;
         rules.add(
                 guard,
                 at,
@@ -121,9 +147,9 @@ final class Answers {
     }
 
     /** A whole response with a page, for what the proxy answers by itself. */
-    static String message(int status, String page) {
-        return "HTTP/1.1 %d %s\r\nContent-Type: text/html\r\nContent-Length: %d\r\n\r\n%s"
-                .formatted(status, reason(status), page.length(), page);
+    static String message(int status, String field, String page) {
+        return "HTTP/1.1 %d %s\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
+                .formatted(status, reason(status), field, page.length(), page);
     }
 
     private static String reason(int status) {

@@ -33,6 +33,7 @@ final class Frontend {
     private final SectionDraft memory;
     private final SectionDraft rules;
     private final Variables variables;
+    private final ErrorAnswers errors;
     private final Answers answers;
     private final Rewriting rewriting;
     private final Passing passing;
@@ -57,7 +58,9 @@ final class Frontend {
         this.memory = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.rules = new SectionDraft(SectionKind.FRONTEND, at, name);
         this.variables = new Variables(memory, List.of("http-request"), site.maps(), findings);
-        this.answers = new Answers(rules, findings);
+        this.errors =
+                new ErrorAnswers(rules, new Text(variables, Map.of()), site.files(), findings);
+        this.answers = new Answers(rules, errors, findings);
         this.rewriting = new Rewriting(rules, variables, answers, findings);
         this.passing = new Passing(rules, rules, site.backends(), findings);
         this.mirroring = new Mirroring(rules, site.backends(), findings);
@@ -65,7 +68,7 @@ final class Frontend {
         this.choice = new LocationChoice(rules, answers, findings);
         this.headers = new AnswerHeaders(rules, findings);
         this.access = new Access(rules, answers, site.users(), findings);
-        this.files = new FileAnswers(site.files(), answers, findings);
+        this.files = new FileAnswers(site.files(), answers, errors, findings);
     }
 
     /** What all frontends share. */
@@ -191,17 +194,24 @@ final class Frontend {
                 new Text(variables, Map.of("server_name", Text.literal(server.name())))
                         .with(server.captures());
         ClientCertificates.demand(server, guard, answers);
-        rewriting.ofServer(server.level(), guard, text);
-        List<Location> locations = server.allLocations();
+        errors.review(server.level());
+        List<Location> named = server.namedLocations();
+        Guard staying = named.isEmpty() ? guard : guard.andNot(ErrorAnswers.NAMED, "-m", "found");
+        rewriting.ofServer(server.level(), staying, text);
+        List<Location> locations = new ArrayList<>(server.allLocations());
+        locations.removeAll(named);
         List<Location> leading = locations.stream().filter(Rewriting::leadsElsewhere).toList();
         boolean single =
                 locations.size() == 1
                         && leading.isEmpty()
+                        && named.isEmpty()
                         && locations.getFirst().kind().isPrefix()
                         && locations.getFirst().pattern().equals("/");
         if (!single) {
             // Answers of the server block itself, and those that no location is for.
-            headers.write(server.level(), guard.andNot(LocationChoice.PLACE, "-m", "found"), text);
+            Guard placeless = guard.andNot(LocationChoice.PLACE, "-m", "found");
+            headers.write(server.level(), placeless, text);
+            log.silence(server.level(), placeless);
             choice.write(server, guard, text);
         }
         if (!leading.isEmpty()) {
@@ -212,6 +222,27 @@ final class Frontend {
             findings.each(() -> mirroring.write(server, location, inside, text));
             findings.each(() -> location(location, inside, Rewriting.inside(location, text)));
         }
+        named.forEach(location -> findings.each(() -> named(server, location, guard, text)));
+    }
+
+    private void named(VirtualServer server, Location location, Guard guard, Text text)
+            throws Refusal {
+        Word name = location.at();
+        if (Rewriting.leadsElsewhere(location)) {
+            throw findings.refuse(
+                    name, "a named location leads to no other", "end its 'rewrite' with break");
+        }
+        Guard sent = guard.and(ErrorAnswers.NAMED, "-m", "str", "--", name.text());
+        rules.add(
+                sent,
+                name,
+                "http-request",
+                "set-var(txn.location)",
+                "int(" + location.number() + ")");
+        rewriting.beginAgain(name, sent, 0);
+        rules.add(sent, name, "http-request", "unset-var(txn.named)");
+        mirroring.write(server, location, LocationChoice.inside(location), text);
+        location(location, LocationChoice.inside(location), text);
     }
 
     /**
@@ -238,18 +269,61 @@ final class Frontend {
 
     private void hide(Location location, Guard guard) {
         if (location.level().one("internal").isPresent()) {
-            answers.page(guard.andNot("var(txn.rewritten)", "-m", "found"), location.at(), 404);
+            answers.error(
+                    location.level(),
+                    guard.andNot("var(txn.rewritten)", "-m", "found"),
+                    location.at(),
+                    404);
         }
     }
 
     private void location(Location location, Guard guard, Text text) throws Refusal {
-        hide(location, guard);
-        access.size(location, guard);
+        boolean named = location.kind() == Location.Kind.NAMED;
+        errors.review(location.level());
+        log.silence(location.level(), guard);
+        if (!named) {
+            hide(location, guard);
+            access.size(location, guard);
+        }
         if (!Rewriting.leadsElsewhere(location)) {
             rewriting.ofLocation(location, guard, text);
         }
-        limits.write(location.level(), guard, text, rules);
+        limits.write(
+                location.level(), named ? uncounted(location, guard) : guard, text, rules, answers);
         access.write(location.level(), guard);
+        content(location, guard, text);
+    }
+
+    /** Limits count a request once, though it comes to a second location. */
+    private Guard uncounted(Location location, Guard guard) {
+        rules.add(
+                guard.andNot("sc0_tracked"),
+                location.at(),
+                "http-request",
+                "set-var(txn.uncounted)",
+                "int(1)");
+        return guard.and("var(txn.uncounted)", "-m", "found");
+    }
+
+    private void content(Location location, Guard guard, Text text) throws Refusal {
+        Guard unpassed = guard;
+        for (Directive branch : Rewriting.branches(location)) {
+            if (location.within(branch).pass().isPresent()) {
+                unpassed =
+                        unpassed.andNot(
+                                Rewriting.BRANCH, "-m", "int", "" + rewriting.numberOf(branch));
+            }
+        }
+        boolean answered = Answers.isAnswered(location.level().own());
+        for (Directive each : location.level().own()) {
+            if (each.is("try_files")) {
+                files.attempt(location, each, unpassed);
+                answered = true;
+            } else if (each.is("stub_status")) {
+                rules.add(unpassed, each.name(), "http-request", "use-service", "stub-status");
+                answered = true;
+            }
+        }
         Guard plain = guard;
         for (Directive branch : Rewriting.branches(location)) {
             String number = "" + rewriting.numberOf(branch);
@@ -257,15 +331,7 @@ final class Frontend {
             plain = plain.andNot(Rewriting.BRANCH, "-m", "int", number);
         }
         pass(location, plain, text);
-        if (location.pass().isEmpty() && !Answers.isAnswered(location.level().own())) {
-            Guard unpassed = guard;
-            for (Directive branch : Rewriting.branches(location)) {
-                if (location.within(branch).pass().isPresent()) {
-                    unpassed =
-                            unpassed.andNot(
-                                    Rewriting.BRANCH, "-m", "int", "" + rewriting.numberOf(branch));
-                }
-            }
+        if (location.pass().isEmpty() && !answered) {
             files.write(location, unpassed);
         }
     }
@@ -274,6 +340,7 @@ final class Frontend {
         headers.write(location.level(), guard, text);
         Directive pass = location.pass().orElse(null);
         if (pass != null) {
+            errors.ofServers(location.level(), guard);
             passing.write(location, pass, guard, text);
         }
     }

@@ -129,7 +129,11 @@ final class HttpBlock {
         Level inside = around.inside(block);
         List<Location> nested = new ArrayList<>();
         for (Directive each : block.inside()) {
-            if (each.is("location")) {
+            if (each.is("location")
+                    && (each.text(0).startsWith("@") || block.text(0).startsWith("@"))) {
+                throw findings.refuse(
+                        each.at(0), "named locations are not nested", "write it in the server");
+            } else if (each.is("location")) {
                 nested.add(location(each, inside));
             }
         }

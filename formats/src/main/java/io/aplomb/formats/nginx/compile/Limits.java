@@ -56,8 +56,8 @@ final class Limits {
         return List.copyOf(tables.values());
     }
 
-    void write(Level level, Guard guard, Text text, SectionDraft rules) throws Refusal {
-        Answers answers = new Answers(rules, findings);
+    void write(Level level, Guard guard, Text text, SectionDraft rules, Answers answers)
+            throws Refusal {
         int counter = 0;
         for (Directive line : level.all("limit_req")) {
             int burst = burst(line);
@@ -67,7 +67,8 @@ final class Limits {
             table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
             Guard here = track(zone, counter, table, guard, text, rules);
             String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
-            answers.page(
+            answers.error(
+                    level,
                     here.and(passed, "gt", "" + burst),
                     line.at(0),
                     status(level, "limit_req_status"));
@@ -81,7 +82,8 @@ final class Limits {
             table(zone, table, 60_000, "conn_cur");
             Guard here = track(zone, counter, table, guard, text, rules);
             String open = "sc%d_conn_cur(%s)".formatted(counter, table);
-            answers.page(
+            answers.error(
+                    level,
                     here.and(open, "gt", "" + most),
                     line.at(0),
                     status(level, "limit_conn_status"));

@@ -20,6 +20,9 @@ record Location(
     /** Longer ones first. */
     private static final List<String> MODIFIERS = List.of("^~", "~*", "~", "=");
 
+    /** The directive by which the level of a named location is known. */
+    private static final String NAME = "@";
+
     /** How the path is compared. */
     enum Kind {
         EXACT,
@@ -27,7 +30,9 @@ record Location(
         /** {@code ^~}: a prefix that keeps regular expressions from being tried. */
         PREFERRED,
         EXPRESSION,
-        EXPRESSION_ANY_CASE;
+        EXPRESSION_ANY_CASE,
+        /** Found by no path: {@code error_page} and {@code try_files} lead to it. */
+        NAMED;
 
         boolean isPrefix() {
             return this == PREFIX || this == PREFERRED;
@@ -55,10 +60,10 @@ record Location(
         }
         String text = first.text();
         if (text.startsWith("@")) {
-            throw findings.refuse(
-                    first,
-                    "named locations are not available",
-                    "write what it does in the location that names it");
+            List<Directive> own = new ArrayList<>(level.own());
+            own.add(new Directive(new Word(NAME, false, first.position(), 1), List.of(), null));
+            return new Location(
+                    number, Kind.NAMED, text, first, new Level(level.outer(), own), List.of());
         }
         for (String modifier : MODIFIERS) {
             if (text.startsWith(modifier)) {
@@ -67,6 +72,11 @@ record Location(
             }
         }
         return new Location(number, Kind.PREFIX, text, first, level, nested);
+    }
+
+    /** Whether directives are those of a named location. */
+    static boolean isNamed(Level level) {
+        return level.one(NAME).isPresent();
     }
 
     /** Itself and all locations inside of it. */
@@ -103,7 +113,7 @@ record Location(
     /** How a path that is in this location is recognised: a match of HAProxy's. */
     List<String> match() {
         return switch (kind) {
-            case EXACT -> List.of("-m", "str", "--", pattern);
+            case EXACT, NAMED -> List.of("-m", "str", "--", pattern);
             case PREFIX, PREFERRED -> List.of("-m", "beg", "--", pattern);
             case EXPRESSION -> List.of("-m", "reg", "--", pattern);
             case EXPRESSION_ANY_CASE -> List.of("-m", "reg", "-i", "--", pattern);

@@ -48,7 +48,7 @@ final class LocationChoice {
                         "var(" + prefix(i) + ")");
             }
         }
-        answers.page(open, server.at(), 404);
+        answers.error(server.level(), open, server.at(), 404);
     }
 
     /** Has the next search begin anew. */

@@ -136,10 +136,10 @@ final class Passing {
             rules.add(guard, at, "http-request", "set-pathq", text.format(at, given));
             return;
         }
-        if (location.kind().isExpression()) {
+        if (location.kind().isExpression() || location.kind() == Location.Kind.NAMED) {
             throw findings.refuse(
                     at,
-                    "a path cannot replace what an expression matches",
+                    "a path cannot replace what an expression or a name stands for",
                     "leave '%s' out, or use rewrite ... break".formatted(given));
         }
         int length = location.pattern().length();

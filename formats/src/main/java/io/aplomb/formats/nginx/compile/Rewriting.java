@@ -172,7 +172,12 @@ final class Rewriting {
         Guard inside = site.guard().and("var(" + held + ")", "-m", "int", number);
         run(
                 block.inside(),
-                new Site(site.level(), inside, test.text(), site.stop(), site.inLocation()));
+                new Site(
+                        site.level().inside(block),
+                        inside,
+                        test.text(),
+                        site.stop(),
+                        site.inLocation()));
     }
 
     private void keep(Word at, Guard changed) {

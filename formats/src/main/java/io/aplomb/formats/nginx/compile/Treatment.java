@@ -141,12 +141,9 @@ record Treatment(
 
     /** Where HAProxy says that no server could be reached, nginx speaks of a gateway. */
     private static void errors(Level level, List<List<String>> lines) {
-        lines.add(List.of("errorfile", "503", GeneratedFiles.page(502, ErrorPages.of(level, 502))));
+        lines.add(List.of("errorfile", "503", ErrorAnswers.ofGateway(level, 502)));
         for (int status : List.of(502, 504)) {
-            String page = ErrorPages.of(level, status);
-            if (!page.isEmpty()) {
-                lines.add(List.of("errorfile", "" + status, GeneratedFiles.page(status, page)));
-            }
+            lines.add(List.of("errorfile", "" + status, ErrorAnswers.ofGateway(level, status)));
         }
         lines.add(
                 List.of(
@@ -159,6 +156,10 @@ record Treatment(
                         "-m",
                         "beg",
                         "sC",
+                        "}",
+                        "{",
+                        "status",
+                        "502",
                         "}"));
     }
 

@@ -39,6 +39,10 @@ record VirtualServer(
         return names.isEmpty() || names.stream().anyMatch(each -> each.at().text().isEmpty());
     }
 
+    List<Location> namedLocations() {
+        return locations.stream().filter(each -> each.kind() == Location.Kind.NAMED).toList();
+    }
+
     /** Its locations and those inside of them. */
     List<Location> allLocations() {
         return locations.stream().flatMap(Location::withNested).toList();

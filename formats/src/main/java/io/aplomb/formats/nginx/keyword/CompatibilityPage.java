@@ -59,6 +59,9 @@ public final class CompatibilityPage {
             - `/x` gets a redirect even where `location /x/` is `internal`;
             - names of headers that a rule sets are in small letters;
             - answers have no `Server` header, and pages of errors look otherwise;
+            - an `error_page` that is a file or a `return` gets the `add_header` lines of the place of
+              the error; where its file is missing, the status stays;
+            - a request that has gone to servers comes to no other `proxy_pass`: write `backup` servers;
             - an upstream that locations treat differently (`proxy_next_upstream`, TLS, compression) is
               a backend for each way, and each has its own turns and `max_conns`.
 

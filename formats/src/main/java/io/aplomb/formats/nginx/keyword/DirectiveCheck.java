@@ -26,6 +26,7 @@ public final class DirectiveCheck {
                     "http2",
                     "ignore_invalid_headers",
                     "mirror_request_body",
+                    "proxy_intercept_errors",
                     "proxy_protocol",
                     "proxy_ssl_server_name",
                     "proxy_ssl_verify",
