@@ -225,7 +225,8 @@ final class Exchange implements Dispatch.Owner {
             case Plain.DROP -> silentDrop();
             case Verdict.Statistics(Proxy proxy) -> statistics(proxy);
             case Verdict.Cached _ -> download.fromCache();
-            case Verdict.Metrics _ -> page(session.services().metrics(stream, mayKeepClient()));
+            case Verdict.Metrics(boolean stub) ->
+                    page(session.services().metrics(stream, stub, mayKeepClient()));
             case Verdict.Deny _,
                     Verdict.Answer _,
                     Verdict.Redirect _,
@@ -384,7 +385,9 @@ final class Exchange implements Dispatch.Owner {
         if (lease.connection() == null || (upload.isFinished() && !upload.isTunnel())) {
             return;
         }
-
+        if (download.dropsUpload()) {
+            upload.discard(client);
+        }
         if (!upload.pump(client, server())) {
             answer(upload.failure());
             // The server's connection brought us here, so no read of the client's will flush.
@@ -765,7 +768,10 @@ final class Exchange implements Dispatch.Owner {
             case AWAITING_RESPONSE -> {
                 if (download.endInspection()) {
                     client.flush();
-                } else if (download.isWaiting() || !retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
+                } else if (download.isWaiting()) {
+                    answer(ErrorKind.RESPONSE_WAIT_TIMEOUT);
+                    client.flush();
+                } else if (!retry(RetryCondition.RESPONSE_TIMEOUT, false)) {
                     answer(ErrorKind.RESPONSE_TIMEOUT);
                     client.flush();
                 }
