@@ -6,8 +6,8 @@ import io.aplomb.model.proxy.HttpAction;
 import io.aplomb.model.proxy.NameLookup;
 import io.aplomb.model.proxy.PacketMark;
 import io.aplomb.proxy.names.ConfiguredNames;
+import io.aplomb.proxy.stream.AcceptedSocket;
 import io.aplomb.proxy.stream.RulePause;
-import io.aplomb.proxy.stream.SocketMarks;
 import io.aplomb.proxy.stream.Stream;
 import io.aplomb.proxy.stream.TrackedCounters.Origin;
 import io.aplomb.proxy.stream.TrackingTable;
@@ -104,7 +104,7 @@ final class SideEffects {
     }
 
     static void mark(Stream stream, PacketMark mark) {
-        SocketMarks socket = stream.client().marks();
+        AcceptedSocket socket = stream.client().socket();
         SampleExpression expression = mark.expression();
         Long value = expression == null ? Long.valueOf(mark.value()) : integer(stream, expression);
         if (socket == null || value == null) {

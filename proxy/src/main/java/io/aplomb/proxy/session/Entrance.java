@@ -92,14 +92,11 @@ public final class Entrance {
     /** Fills in a client's addresses. */
     public void describe(Channel channel, StreamConnection client) {
         SocketAddress remote = channel.remoteAddress();
-        SocketAddress local = channel.localAddress();
-        client.open(
+        client.accepted(
+                new ClientSocket(channel),
                 Addresses.ipOf(remote),
                 Addresses.portOf(remote),
-                Addresses.ipOf(local),
-                Addresses.portOf(local),
                 isHttp() ? 1 : 0);
-        client.marks(new ClientSocket(channel));
         client.tcp(() -> KernelFigures.of(channel));
     }
 }

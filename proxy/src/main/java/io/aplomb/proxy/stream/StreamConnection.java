@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamConnection implements ConnectionFacts {
 
+    /** In place of the destination's port: the socket is asked for both when they are wanted. */
+    private static final int OF_SOCKET = -1;
+
     private @Nullable IpAddress source;
     private int sourcePort;
     private @Nullable IpAddress destination;
@@ -35,7 +38,7 @@ public final class StreamConnection implements ConnectionFacts {
     private int errorCode;
     private @Nullable String errorText;
     private @Nullable Supplier<@Nullable TcpFacts> tcp;
-    private @Nullable SocketMarks marks;
+    private @Nullable AcceptedSocket socket;
     private @Nullable IpAddress sourceOfText;
     private String sourceText = "";
 
@@ -53,8 +56,14 @@ public final class StreamConnection implements ConnectionFacts {
         errorCode = 0;
         errorText = null;
         tcp = null;
-        marks = null;
+        socket = null;
         forgetRuled();
+    }
+
+    /** Begins the connection of a client. */
+    public void accepted(AcceptedSocket on, @Nullable IpAddress from, int fromPort, int http) {
+        open(from, fromPort, null, OF_SOCKET, http);
+        socket = on;
     }
 
     /** Takes over all facts of another, such as the connection that carries this one. */
@@ -62,14 +71,15 @@ public final class StreamConnection implements ConnectionFacts {
         open(
                 carrier.source(),
                 carrier.sourcePort(),
-                carrier.destination(),
-                carrier.destinationPort(),
+                carrier.destination,
+                carrier.destinationPort,
                 carrier.httpMajorVersion);
+        keepDestinationOf(carrier);
         tls = carrier.tls;
         transport = carrier.transport;
         proxyFields = carrier.proxyFields;
         tcp = carrier.tcp;
-        marks = carrier.marks;
+        socket = carrier.socket;
     }
 
     /** The client turned out to speak another version of HTTP. */
@@ -98,14 +108,9 @@ public final class StreamConnection implements ConnectionFacts {
         tls = facts;
     }
 
-    /** Where rules set options of the socket. */
-    public void marks(SocketMarks socket) {
-        marks = socket;
-    }
-
-    /** The options of the socket; null where there is none. */
-    public @Nullable SocketMarks marks() {
-        return marks;
+    /** Null where there is none. */
+    public @Nullable AcceptedSocket socket() {
+        return socket;
     }
 
     /** Where kernel facts come from when asked for. */
@@ -170,6 +175,7 @@ public final class StreamConnection implements ConnectionFacts {
         if (transport == null) {
             transport = new StreamConnection();
             transport.open(source, sourcePort, destination, destinationPort, httpMajorVersion);
+            transport.socket = socket;
         }
     }
 
@@ -177,9 +183,15 @@ public final class StreamConnection implements ConnectionFacts {
     public void keepRuled() {
         source = source();
         sourcePort = sourcePort();
-        destination = destination();
-        destinationPort = destinationPort();
+        keepDestinationOf(this);
         forgetRuled();
+    }
+
+    private void keepDestinationOf(StreamConnection ruled) {
+        if (ruled.ruledDestination != null || ruled.ruledDestinationPort >= 0) {
+            destination = ruled.destination();
+            destinationPort = ruled.destinationPort();
+        }
     }
 
     void forgetRuled() {
@@ -201,23 +213,44 @@ public final class StreamConnection implements ConnectionFacts {
 
     @Override
     public @Nullable IpAddress destination() {
-        return ruledDestination != null ? ruledDestination : destination;
+        if (ruledDestination != null) {
+            return ruledDestination;
+        }
+        return destinationPort == OF_SOCKET && socket != null ? socket.destination() : destination;
     }
 
     @Override
     public int destinationPort() {
-        return ruledDestinationPort >= 0 ? ruledDestinationPort : destinationPort;
+        if (ruledDestinationPort >= 0) {
+            return ruledDestinationPort;
+        }
+        return destinationPort == OF_SOCKET && socket != null
+                ? socket.destinationPort()
+                : destinationPort;
+    }
+
+    @Override
+    public @Nullable IpAddress socketAddress() {
+        return socket == null ? destination : socket.address();
+    }
+
+    @Override
+    public int socketPort() {
+        return socket == null ? destinationPort : socket.port();
     }
 
     @Override
     public boolean sourceIsLocal() {
-        IpAddress address = source();
-        return address == null || address.isLoopback() || address.equals(destination());
+        return isLocal(source());
     }
 
     @Override
     public boolean destinationIsLocal() {
-        return ruledDestination == null;
+        return isLocal(destination());
+    }
+
+    private boolean isLocal(@Nullable IpAddress address) {
+        return address == null || (socket == null ? address.isLoopback() : socket.isLocal(address));
     }
 
     @Override

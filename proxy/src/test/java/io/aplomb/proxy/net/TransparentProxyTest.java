@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class TransparentProxyTest {
 
+    private static final String GET = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";
+
     private final String namespace = "aplomb-transparent-" + ProcessHandle.current().pid();
 
     @BeforeAll
@@ -53,7 +55,8 @@ class TransparentProxyTest {
                 """
     frontend origin
         bind 198.51.100.1:80 transparent tfo namespace %1$s
-        http-request return status 204 hdr x-peer %%[src]:%%[src_port]
+        http-request return status 204 hdr x-peer %%[src]:%%[src_port] \
+            hdr x-to %%[dst]:%%[dst_port],%%[dst_is_local],%%[so_addr]:%%[so_port]
     listen f
         bind 127.0.0.1:1 accept-proxy
         http-reuse always
@@ -90,6 +93,31 @@ class TransparentProxyTest {
         try (RunningProxy proxy = proxy("source 127.0.0.5 usesrc " + form, "");
                 Wire client = client(proxy)) {
             assertThat(seen(client, "198.51.100.21, 198.51.100.22")).matches(peer);
+        }
+    }
+
+    @Test
+    void destination_afterNat_isWhatTheClientAskedFor() throws Exception {
+        String nft = "netns exec %s " + RequiredTool.path("nft");
+        ip(nft + " add table ip t { chain c { type nat hook output priority -100; }; }");
+        ip(nft + " add rule ip t c tcp dport 81 dnat to 198.51.100.1:80");
+        try (RunningProxy proxy =
+                        proxy(
+                                "http-request set-dst str(198.51.100.2)\nserver t 0.0.0.0:81 namespace "
+                                        + namespace,
+                                "disabled");
+                Wire client = client(proxy)) {
+            assertThat(client.send(GET).readHead())
+                    .contains("x-to: 198.51.100.2:81,0,198.51.100.1:80\r\n");
+        }
+    }
+
+    @Test
+    void destination_thatWasIntercepted_isNotLocal() {
+        try (RunningProxy proxy = proxy("http-response set-header x-own %[fc_dst_is_local]", "");
+                Wire client = client(proxy)) {
+            assertThat(client.send(GET).readHead())
+                    .contains("x-to: 198.51.100.1:80,0,", "x-own: 1\r\n");
         }
     }
 

@@ -19,6 +19,15 @@ public interface ConnectionFacts {
 
     int destinationPort();
 
+    /** Where it arrived, whatever the packet filter, a PROXY header or rules say. */
+    default @Nullable IpAddress socketAddress() {
+        return destination();
+    }
+
+    default int socketPort() {
+        return destinationPort();
+    }
+
     /** Whether the source address belongs to this machine. */
     boolean sourceIsLocal();
 

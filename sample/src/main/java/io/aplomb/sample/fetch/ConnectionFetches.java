@@ -130,6 +130,14 @@ final class ConnectionFetches {
     private static void listener(FetchTable table) {
         table.fetch("so_id").gives(SINT).reads(CLIENT_CONNECTION).as(ConnectionFetches::socketId);
         table.fetch("so_name").reads(CLIENT_CONNECTION).as(ConnectionFetches::socketName);
+        table.fetch("so_addr")
+                .gives(ADDR)
+                .reads(CLIENT_CONNECTION)
+                .as(context -> address(context.clientConnection().socketAddress()));
+        table.fetch("so_port")
+                .gives(SINT)
+                .reads(CLIENT_CONNECTION)
+                .as(context -> socketPort(context.clientConnection()));
         table.fetch("dst_conn")
                 .gives(SINT)
                 .reads(CLIENT_CONNECTION)
@@ -208,6 +216,10 @@ final class ConnectionFetches {
 
     private static @Nullable Value destinationPort(ConnectionFacts connection) {
         return connection.destination() == null ? null : Value.of(connection.destinationPort());
+    }
+
+    private static @Nullable Value socketPort(ConnectionFacts connection) {
+        return connection.socketAddress() == null ? null : Value.of(connection.socketPort());
     }
 
     /** HAProxy says 1 for whatever is not HTTP/2 or later. */

@@ -53,8 +53,8 @@ final class Variables {
                     entry("upstream_cache_status", "str()"),
                     entry("binary_remote_addr", "src"),
                     entry("remote_port", "src_port"),
-                    entry("server_addr", "dst"),
-                    entry("server_port", "dst_port"),
+                    entry("server_addr", "so_addr"),
+                    entry("server_port", "so_port"),
                     entry("scheme", "ssl_fc,iif(https,http)"),
                     entry("request_method", "method"),
                     entry("uri", URI),
@@ -100,11 +100,11 @@ final class Variables {
                     List.of(
                             List.of(""),
                             List.of(
-                                    ":%[dst_port]",
-                                    "if", "!{", "ssl_fc", "}", "!{", "dst_port", "80", "}"),
+                                    ":%[so_port]",
+                                    "if", "!{", "ssl_fc", "}", "!{", "so_port", "80", "}"),
                             List.of(
-                                    ":%[dst_port]",
-                                    "if", "{", "ssl_fc", "}", "!{", "dst_port", "443", "}")),
+                                    ":%[so_port]",
+                                    "if", "{", "ssl_fc", "}", "!{", "so_port", "443", "}")),
                     "ssl_client_verify",
                     List.of(
                             List.of("%[ssl_c_used,iif(SUCCESS,NONE)]"),
