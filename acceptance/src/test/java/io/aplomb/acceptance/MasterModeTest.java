@@ -64,7 +64,12 @@ class MasterModeTest {
         String replace = "-W -S DIR/second -x DIR/first -sf " + first.pid();
         assertThat(start("user nobody-of-that-name", replace).waitFor()).isOne();
         assertThat(start("ulimit-n 2147483647", replace).waitFor()).isOne();
-        assertThat(said()).contains("there is no user", "Cannot raise FD limit");
+        String foreign =
+                "uid 65534\nbackend b\n source 0.0.0.0 usesrc clientip\n server s 127.0.0.1:1";
+        assertThat(start(foreign, replace).waitFor()).isOne();
+        assertThat(said())
+                .contains(
+                        "there is no user", "Cannot raise FD limit", "'usesrc' in 'b' needs root");
         assertThat(ask("first", "reload")).startsWith("Success=1");
 
         // With noreuseport it cannot bind by itself.

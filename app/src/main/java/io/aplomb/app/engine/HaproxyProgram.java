@@ -154,9 +154,14 @@ public final class HaproxyProgram implements ProxyProgram {
     }
 
     /** What would fail later fails here, before a former process is told to end. */
-    private static void prepareProcess(GlobalSettings global) throws StartException {
+    private static void prepareProcess(ProxyConfig config) throws StartException {
+        GlobalSettings global = config.global();
         try {
-            Privileges.check(identity(global.process()));
+            boolean leavesRoot = Privileges.leavesRoot(identity(global.process()));
+            Optional<String> unfit = ForeignSources.refusal(config, leavesRoot);
+            if (unfit.isPresent()) {
+                throw new StartException(unfit.get());
+            }
         } catch (IOException unknown) {
             throw new StartException(String.valueOf(unknown.getMessage()), unknown);
         }
@@ -267,7 +272,7 @@ public final class HaproxyProgram implements ProxyProgram {
             if (config == null) {
                 throw new StartException("the configuration has errors");
             }
-            prepareProcess(config.global());
+            prepareProcess(config);
             InheritedSockets inherited = inherit(setup, setup.master() || master());
             EventJournal events = EventJournal.open(setup.environment(), "proxy");
             try (inherited) {
@@ -381,6 +386,10 @@ public final class HaproxyProgram implements ProxyProgram {
             }
             if (!next.listens()) {
                 return refused(next, ProxyRun.NO_LISTENER);
+            }
+            Optional<String> unfit = ForeignSources.refusal(next.config, false);
+            if (unfit.isPresent()) {
+                return refused(next, unfit.get());
             }
             try {
                 server.reload(next.config);

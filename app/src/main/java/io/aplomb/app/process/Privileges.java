@@ -63,13 +63,17 @@ public final class Privileges {
     }
 
     /**
-     * Looks the names up and changes nothing.
+     * Looks the names up and changes nothing: whether {@link #drop} would make root another user.
      *
      * @throws IOException for one that this machine does not know
      */
-    public static void check(Identity wanted) throws IOException {
-        var _ = id(wanted.gid(), wanted.group(), GROUPS, "group");
-        var _ = id(wanted.uid(), wanted.user(), USERS, "user");
+    public static boolean leavesRoot(Identity wanted) throws IOException {
+        OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
+        OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
+        return uid.orElse(ROOT) != ROOT
+                && Processes.getuid() == ROOT
+                && !isMissing(gid, IdMap.groups())
+                && !isMissing(uid, IdMap.users());
     }
 
     private static boolean isMissing(OptionalInt id, IdMap there) {
