@@ -38,6 +38,7 @@ public final class Descriptors {
     private static final int O_RDONLY = 0;
     private static final int O_WRONLY = 1;
     private static final int O_RDWR = 2;
+    private static final int SHUT_RD = 0;
     private static final int SOL_SOCKET = 1;
     private static final int SO_TYPE = 3;
     private static final int SO_ACCEPTCONN = 30;
@@ -56,6 +57,7 @@ public final class Descriptors {
     private static final MethodHandle WRITE = longFunction("write", JAVA_INT, ADDRESS, JAVA_LONG);
     private static final MethodHandle GETSOCKOPT =
             intFunction("getsockopt", JAVA_INT, JAVA_INT, JAVA_INT, ADDRESS, ADDRESS);
+    private static final MethodHandle SHUTDOWN = intFunction("shutdown", JAVA_INT, JAVA_INT);
     private static final MethodHandle LISTEN = intFunction("listen", JAVA_INT, JAVA_INT);
     private static final MethodHandle GETSOCKNAME =
             intFunction("getsockname", JAVA_INT, ADDRESS, ADDRESS);
@@ -223,6 +225,11 @@ public final class Descriptors {
         } catch (Throwable thrown) {
             throw impossible(thrown);
         }
+    }
+
+    /** A TCP socket refuses connections and lets others have its port, until {@link #listen}. */
+    public static void stopListening(int fd) throws SystemCallException {
+        int _ = Libc.call("shutdown", (_, state) -> (int) SHUTDOWN.invokeExact(state, fd, SHUT_RD));
     }
 
     /** Whether {@code fd} is a socket of any kind. */

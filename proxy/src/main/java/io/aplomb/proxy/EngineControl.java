@@ -29,7 +29,9 @@ record EngineControl(ProxyEngine engine, BiConsumer<FrontendRuntime, String> log
 
     @Override
     public boolean resume(FrontendRuntime frontend) {
-        engine.unpause(frontend);
+        if (!engine.unpause(frontend)) {
+            return false;
+        }
         log.accept(frontend, "Resumed proxy %s.".formatted(frontend.name()));
         return true;
     }

@@ -516,15 +516,21 @@ public final class ProxyEngine {
     }
 
     /** Stops accepting on a frontend and keeps its sockets ({@code disable frontend}). */
-    public void pause(FrontendRuntime frontend) {
+    public synchronized void pause(FrontendRuntime frontend) {
         frontend.state(FrontendRuntime.State.PAUSED);
         listenersOf(frontend).forEach(Listener::pause);
     }
 
-    /** Ends a {@link #pause}. */
-    public void unpause(FrontendRuntime frontend) {
-        frontend.state(FrontendRuntime.State.OPEN);
-        listenersOf(frontend).forEach(Listener::unpause);
+    /** Ends a {@link #pause}, unless one of the ports has been taken meanwhile. */
+    public synchronized boolean unpause(FrontendRuntime frontend) {
+        boolean all = true;
+        for (Listener listener : listenersOf(frontend)) {
+            all &= listener.unpause();
+        }
+        if (all) {
+            frontend.state(FrontendRuntime.State.OPEN);
+        }
+        return all;
     }
 
     /** Stops listening for good ({@code shutdown frontend}); its connections stay. */

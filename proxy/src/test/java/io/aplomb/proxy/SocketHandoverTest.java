@@ -9,6 +9,10 @@ import io.aplomb.testkit.Ports;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.Wire;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,6 +57,8 @@ class SocketHandoverTest {
                         .mapToObj(i -> " bind abns@" + folder.getFileName() + i + "\n")
                         .collect(Collectors.joining());
         try (var old = ServerUnderTest.start(configuration("old") + many)) {
+            // Sockets that it has passed on go on listening when it pauses.
+            SocketTransfer.fetch(socket()).close();
             old.server()
                     .command("disable frontend fe; show sess"); // the second waits for each loop
             List<Wire> waiting =
@@ -67,6 +73,25 @@ class SocketHandoverTest {
                     }
                 }
                 assertThat(RuntimeClient.ask(socket(), "show version")).startsWith("test");
+            }
+        }
+    }
+
+    @Test
+    void disabledFrontend_refusesClients_andLendsItsPortUntilItIsEnabled() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (var running = ServerUnderTest.start(configuration("back"))) {
+            running.server().command("disable frontend fe");
+            assertThatThrownBy(() -> new Socket(loopback, port).close())
+                    .isInstanceOf(ConnectException.class);
+            try (var _ = new ServerSocket(port, 1, loopback)) {
+                assertThat(running.server().command("enable frontend fe")).contains("conflict");
+            }
+
+            assertThat(running.server().command("enable frontend fe")).isBlank();
+
+            try (Wire client = ScriptedClient.connect(port)) {
+                assertThat(client.send(GET).readMessage()).endsWith("back");
             }
         }
     }

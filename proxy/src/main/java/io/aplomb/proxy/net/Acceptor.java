@@ -1,5 +1,6 @@
 package io.aplomb.proxy.net;
 
+import io.aplomb.linux.Descriptors;
 import io.aplomb.model.proxy.ListenOptions;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -45,6 +46,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
     private final Deque<Channel> waiting = new ArrayDeque<>();
     private boolean full;
     private boolean paused = true;
+    private volatile boolean listening = true;
     private final Deadline retry =
             new Deadline() {
                 @Override
@@ -80,6 +82,26 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
                     paused = true;
                     channel.config().setAutoRead(false);
                 });
+    }
+
+    /** After a {@link #pause}: clients are refused. From any thread but a loop's. */
+    void stopListening() throws IOException {
+        if (!listening) {
+            return;
+        }
+        // Left with the loop, it would report its hang-up without end.
+        channel.deregister().syncUninterruptibly();
+        listening = false;
+        Descriptors.stopListening(Addresses.descriptorOf(channel));
+    }
+
+    /** Undoes {@link #stopListening}, if that was done. From any thread but a loop's. */
+    void listen(int backlog) throws IOException {
+        if (!listening) {
+            Descriptors.listen(Addresses.descriptorOf(channel), backlog);
+            home.executor().register(channel).syncUninterruptibly();
+            listening = true;
+        }
     }
 
     void unpause() {

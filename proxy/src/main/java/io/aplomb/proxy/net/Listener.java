@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One {@code bind} line that is listened on, by one socket per event loop where the kernel can
@@ -21,12 +23,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Listener {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Listener.class);
+
     private final List<Acceptor> acceptors = new ArrayList<>();
     private final List<Loop> loops;
+    private final int backlog;
     private volatile Admission admission;
     private @Nullable UnixSocketFile file;
 
-    Listener(Admission admission, List<Loop> loops) {
+    /** Whether a pause gives the port up: not where another process has the same sockets. */
+    private volatile boolean ownsPort;
+
+    Listener(Admission admission, List<Loop> loops, int backlog) {
+        this.backlog = backlog;
         this.admission = admission;
         this.loops = loops;
     }
@@ -53,6 +62,7 @@ public final class Listener {
 
     /** Its sockets for a process that takes over: of a path only the first, which has the file. */
     List<ServerChannel> passOn() {
+        ownsPort = false;
         if (file != null) {
             file.leaveBehind();
         }
@@ -60,6 +70,10 @@ public final class Listener {
                 .limit(file == null ? acceptors.size() : 1)
                 .map(Acceptor::channel)
                 .toList();
+    }
+
+    void ownPort() {
+        ownsPort = true;
     }
 
     void file(UnixSocketFile socketFile) {
@@ -90,7 +104,7 @@ public final class Listener {
         if (file != null) {
             file.settle();
         }
-        unpause();
+        acceptors.forEach(Acceptor::unpause);
     }
 
     /**
@@ -98,7 +112,7 @@ public final class Listener {
      */
     public void reassign(Admission newAdmission) {
         admission = newAdmission;
-        unpause();
+        var _ = unpause();
     }
 
     /** Whether all its sockets are open. From any thread. */
@@ -121,14 +135,42 @@ public final class Listener {
         }
     }
 
-    /** Stops accepting and keeps the sockets ({@code disable frontend}). From any thread. */
-    public void pause() {
-        acceptors.forEach(Acceptor::pause);
+    /**
+     * Stops accepting and keeps the sockets ({@code disable frontend}). A TCP port of its own then
+     * refuses clients, so that they go elsewhere. From any thread but a loop's.
+     */
+    public synchronized void pause() {
+        for (Acceptor acceptor : acceptors) {
+            acceptor.pause();
+            try {
+                if (ownsPort) {
+                    acceptor.stopListening();
+                }
+            } catch (IOException refused) {
+                LOG.warn(
+                        "{} still listens: {}",
+                        Addresses.text(localAddress()),
+                        refused.getMessage());
+            }
+        }
     }
 
-    /** Ends a {@link #pause()}. */
-    public void unpause() {
-        acceptors.forEach(Acceptor::unpause);
+    /**
+     * Ends a {@link #pause()}.
+     *
+     * @return false when another program has taken the port meanwhile
+     */
+    public synchronized boolean unpause() {
+        try {
+            for (Acceptor acceptor : acceptors) {
+                acceptor.listen(backlog);
+                acceptor.unpause();
+            }
+            return true;
+        } catch (IOException taken) {
+            LOG.warn("cannot listen on {}: {}", Addresses.text(localAddress()), taken.getMessage());
+            return false;
+        }
     }
 
     /** Stops listening. Connections already accepted stay. From any thread but a loop's. */
