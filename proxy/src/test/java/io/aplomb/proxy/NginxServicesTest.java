@@ -171,6 +171,65 @@ class NginxServicesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, true", "192.0.2.1, false", "::/0, false"})
+    void proxyHeaderInAStream_isPassedOnOfTrustedNeighboursOnly(String trusted, boolean believed)
+            throws Exception {
+        try (ScriptedServer real = ScriptedServer.listening();
+                var _ =
+                        ServerUnderTest.ofNginx(
+                                """
+                                stream {
+                                    server {
+                                        listen 127.0.0.1:%d proxy_protocol;
+                                        set_real_ip_from %s;
+                                        deny 10.0.0.9;
+                                        proxy_protocol on;
+                                        proxy_pass 127.0.0.1:%d;
+                                    }
+                                }
+                                """
+                                        .formatted(port, trusted, real.port()));
+                Wire client = ScriptedClient.connect(port);
+                Wire denied = ScriptedClient.connect(port)) {
+            client.send("PROXY TCP4 10.0.0.1 10.0.0.2 1 2\r\nhello");
+
+            assertThat(real.accept().readUntil("hello"))
+                    .isEqualTo(
+                            "PROXY TCP4 %s 127.0.0.1 %d %d\r\nhello",
+                            believed ? "10.0.0.1" : "127.0.0.1",
+                            believed ? 1 : client.socket().getLocalPort(),
+                            port);
+
+            denied.send("PROXY TCP4 10.0.0.9 10.0.0.2 1 2\r\n");
+            if (believed) {
+                assertThat(denied.readToEnd()).isEmpty();
+            } else {
+                real.accept().expect("PROXY TCP4 127.0.0.1 ");
+            }
+        }
+    }
+
+    /** However fast they come, a hundred are what 20 ms allow. */
+    @Test
+    void limitReq_aboveAThousandASecond_letsSeveralAMillisecondThrough() throws Exception {
+        try (var _ =
+                        ServerUnderTest.ofNginx(
+                                """
+                                limit_req_zone $host zone=z:1m rate=5000r/s;
+                                server { listen 127.0.0.1:%1$d; location / { limit_req zone=z; proxy_pass http://127.0.0.1:%2$d; } }
+                                server { listen 127.0.0.1:%2$d; return 200 ok; }
+                                """
+                                        .formatted(port, Ports.free()));
+                Wire client = ScriptedClient.connect(port)) {
+            client.send(get("/").repeat(100));
+
+            for (int i = 0; i < 100; i++) {
+                assertThat(client.readMessage()).endsWith("ok");
+            }
+        }
+    }
+
     @Test
     void requestWithoutHost_goesToTheNamelessServer_unlessItsTargetNamesOne() throws Exception {
         try (var _ =

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a server does to a request before any variable is read: which headers count, and whose
@@ -16,6 +17,8 @@ final class Arrival {
 
     /** Addresses of a header that are looked at, from its end. */
     private static final int MAX_HOPS = 10;
+
+    private static final String PROXIED_PORT = "var(txn.proxy_protocol_port)";
 
     private final SectionDraft rules;
     private final Findings findings;
@@ -55,16 +58,11 @@ final class Arrival {
      * @param phase the words that the rules begin with
      */
     static void doubtProxyHeader(SectionDraft rules, Word at, List<String> phase) {
-        for (List<String> action :
-                List.of(
-                        List.of("set-var(txn.proxy_protocol_addr)", "src"),
-                        List.of("set-src", "fc_src"),
-                        List.of("set-dst", "fc_dst"),
-                        List.of("set-dst-port", "fc_dst_port"))) {
-            List<String> words = new ArrayList<>(phase);
-            words.addAll(action);
-            rules.add(Guard.ALWAYS.and("fc_rcvd_proxy"), at, words.toArray(String[]::new));
-        }
+        Guard told = Guard.ALWAYS.and("fc_rcvd_proxy");
+        rules.add(told, at, rule(phase, "set-" + Variables.PROXIED, "src"));
+        rules.add(told, at, rule(phase, "set-" + PROXIED_PORT, "src_port"));
+        rules.add(told, at, rule(phase, "set-src", "fc_src"));
+        rules.add(told, at, rule(phase, "set-src-port", "fc_src_port"));
     }
 
     void write(VirtualServer server, Guard guard) throws Refusal {
@@ -85,46 +83,66 @@ final class Arrival {
                     "set-var-fmt(txn.host)",
                     Text.literal(server.name()));
         }
-        realAddress(level, guard);
+        String header = level.value("real_ip_header").map(Word::text).orElse("X-Real-IP");
+        if (header.equals("proxy_protocol")) {
+            believeProxyHeader(level, guard, rules, List.of("http-request"));
+        } else {
+            believeField(level, guard, header);
+        }
     }
 
-    /** {@code set_real_ip_from}: a neighbour that is trusted says who the client is. */
-    private void realAddress(Level level, Guard guard) throws Refusal {
+    /** {@code set_real_ip_from}: the PROXY header of a trusted neighbour says who the client is. */
+    static void believeProxyHeader(
+            Level level, Guard guard, SectionDraft rules, List<String> phase) {
         List<Directive> trusted = level.all("set_real_ip_from");
-        String header = level.value("real_ip_header").map(Word::text).orElse("X-Real-IP");
-        if (trusted.isEmpty()) {
-            return;
+        for (String[] family : isTrusted(trusted, "fc_src")) {
+            Guard believed = guard.and(Variables.PROXIED, "-m", "found").and(family);
+            Word at = trusted.getFirst().at(0);
+            rules.add(believed, at, rule(phase, "set-src", Variables.PROXIED));
+            rules.add(believed, at, rule(phase, "set-src-port", PROXIED_PORT));
         }
-        boolean ofConnection = header.equals("proxy_protocol");
-        Map<String, List<String>> networks = new LinkedHashMap<>();
+    }
+
+    /** The same for a field of the request. */
+    private void believeField(Level level, Guard guard, String header) throws Refusal {
+        List<Directive> trusted = level.all("set_real_ip_from");
         for (Directive each : trusted) {
-            Word network = each.at(0);
-            if (!network.is("unix:")) {
-                networks.computeIfAbsent(
-                                Access.ofFamily("src", network),
-                                sample -> new ArrayList<>(List.of(sample, "-m", "ip")))
-                        .add(Access.network(network));
-            } else if (!ofConnection) {
+            if (each.at(0).is("unix:")) {
                 throw findings.refuse(
-                        network,
+                        each.at(0),
                         "only addresses can be trusted",
                         "listen at 127.0.0.1, and trust that");
             }
         }
         Guard believed = guard;
-        int hops = level.isOn("real_ip_recursive", false) && !ofConnection ? MAX_HOPS : 1;
+        int hops = level.isOn("real_ip_recursive", false) ? MAX_HOPS : 1;
         for (int hop = 1; hop <= hops; hop++) {
-            String address = ofConnection ? Variables.PROXIED : hop(header, hop);
+            String address = hop(header, hop);
             believed = believed.and(address, "-m", "found");
-            for (List<String> family : networks.values()) {
-                rules.add(
-                        believed.and(family.toArray(String[]::new)),
-                        trusted.getFirst().at(0),
-                        "http-request",
-                        "set-src",
-                        address);
+            for (String[] family : isTrusted(trusted, "src")) {
+                Word at = trusted.getFirst().at(0);
+                rules.add(believed.and(family), at, "http-request", "set-src", address);
             }
         }
+    }
+
+    /** A condition for each version of IP that the lines name. */
+    private static List<String[]> isTrusted(List<Directive> trusted, String neighbour) {
+        Map<String, List<String>> networks = new LinkedHashMap<>();
+        for (Directive each : trusted) {
+            Word network = each.at(0);
+            if (!network.is("unix:")) {
+                networks.computeIfAbsent(
+                                Access.ofFamily(neighbour, network),
+                                sample -> new ArrayList<>(List.of(sample, "-m", "ip")))
+                        .add(Access.network(network));
+            }
+        }
+        return networks.values().stream().map(each -> each.toArray(String[]::new)).toList();
+    }
+
+    private static String[] rule(List<String> phase, String action, String argument) {
+        return Stream.concat(phase.stream(), Stream.of(action, argument)).toArray(String[]::new);
     }
 
     /** Not req.hdr_ip: a quote from the client would hide what trusted neighbours append. */

@@ -29,6 +29,12 @@ final class Limits {
 
     private static final int MANY = 1_000_000;
 
+    /**
+     * For rates of a request a millisecond and more. Tables count in whole milliseconds, which
+     * costs one of them in each period: half the rate in the shortest, a twentieth in this.
+     */
+    private static final long SHORTEST_PERIOD_MS = 20;
+
     private final Map<String, Directive> zones;
     private final Findings findings;
     private final Map<String, Section> tables = new LinkedHashMap<>();
@@ -63,12 +69,13 @@ final class Limits {
             int burst = burst(line);
             Directive zone = zone(line, counter);
             String table = "limit-%s-%d".formatted(zone(line), burst);
-            long periodMs = millisecondsFor(burst + 1, zone);
+            Window window = window(burst + 1, zone);
+            long periodMs = window.periodMs();
             table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
             Guard here = track(zone, counter, table, guard, text, rules);
             String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
             answers.page(
-                    here.and(passed, "gt", "" + burst),
+                    here.and(passed, "ge", "" + window.requests()),
                     line.at(0),
                     status(level, "limit_req_status"));
             rules.add(here, line.at(0), "http-request", "sc-inc-gpc0(" + counter + ")");
@@ -142,14 +149,21 @@ final class Limits {
         return 0;
     }
 
-    private long millisecondsFor(int requests, Directive zone) throws Refusal {
+    /** So many may pass in any such time. */
+    private record Window(long requests, long periodMs) {}
+
+    private Window window(int requests, Directive zone) throws Refusal {
         Word last = zone.arguments().getLast();
         Matcher rate = RATE.matcher(last.text());
         if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
             throw findings.refuse(last, "a rate is missing", "write such as rate=10r/s");
         }
-        long periodMs = rate.group(2).equals("s") ? 1_000 : 60_000;
-        return Math.max(1, requests * periodMs / Integer.parseInt(rate.group(1)));
+        long unitMs = rate.group(2).equals("s") ? 1_000 : 60_000;
+        long perUnit = Integer.parseInt(rate.group(1));
+        long periodMs = requests * unitMs / perUnit;
+        return perUnit >= unitMs && periodMs < SHORTEST_PERIOD_MS
+                ? new Window(perUnit * SHORTEST_PERIOD_MS / unitMs, SHORTEST_PERIOD_MS)
+                : new Window(requests, periodMs);
     }
 
     private int status(Level level, String name) throws Refusal {

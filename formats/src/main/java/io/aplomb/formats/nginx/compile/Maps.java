@@ -18,6 +18,9 @@ final class Maps {
     private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F.:]+(?:/([0-9]{1,3}))?");
     private static final int ADDRESS_BITS = 128;
 
+    /** What {@code geo} looks up for a text that is no address. */
+    private static final String NO_ADDRESS = "255.255.255.255";
+
     private final SectionDraft rules;
     private final List<String> phase;
     private final Findings findings;
@@ -60,6 +63,10 @@ final class Maps {
         boolean ofClient = block.arguments().size() == 1;
         set(Guard.ALWAYS, source, place + ".from", ofClient ? "%[src]" : text.format(source));
         String from = "var(" + place + ".from)";
+        if (block.is("geo") && !ofClient) {
+            Guard noAddress = Guard.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
+            set(noAddress, source, place + ".from", NO_ADDRESS);
+        }
         Guard open = Guard.ALWAYS.andNot("var(" + place + ")", "-m", "found");
         List<Key> keys = block.is("geo") ? networks(block, from) : keys(block, from);
         keys.sort(Comparator.comparing(Key::rank).thenComparingInt(key -> -key.length()));

@@ -71,6 +71,12 @@ final class StreamBlock {
         }
         if (proxied) {
             Arrival.doubtProxyHeader(section, at, PHASE);
+            Arrival.believeProxyHeader(inside, Guard.ALWAYS, section, PHASE);
+        }
+        if (inside.isOn("proxy_protocol", false)) {
+            // Servers are told where it arrived, not what a header or the packet filter says.
+            section.add(at, "tcp-request", "content", "set-dst", "so_addr");
+            section.add(at, "tcp-request", "content", "set-dst-port", "so_port");
         }
         route(inside, at, section, backends);
         return section.build();

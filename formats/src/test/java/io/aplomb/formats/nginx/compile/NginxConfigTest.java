@@ -49,6 +49,21 @@ class NginxConfigTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"10r/s, 0, 100", "1000r/s, 0, 20", "5000r/s, 4, 20", "5000r/s, 999, 200"})
+    void limitReq_ofAnyRate_countsInAPeriodThatTablesCanMeasure(String rate, int burst, long ms) {
+        String text =
+                """
+                limit_req_zone $host zone=z:1m rate=%s;
+                server { limit_req zone=z burst=%d; location / { proxy_pass http://127.0.0.1:1; } }
+                """
+                        .formatted(rate, burst);
+
+        Proxy table = valid(text, Map.of()).backend("limit-z-" + burst).orElseThrow();
+
+        assertThat(Objects.requireNonNull(table.stickTable()).expireMs()).isEqualTo(ms);
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '!',
             quoteCharacter = '`',
