@@ -48,6 +48,19 @@ class DiagnosisCommandsTest {
     }
 
     @Test
+    void trace_events_haveTheNamesThatHaproxyShows() throws Exception {
+        try (ServerUnderTest proxy = answering("", "")) {
+            assertThat(proxy.server().command("show trace h1; show trace fcgi; show trace pt"))
+                    .contains(
+                            "rx_headers",
+                            "rsp_headers",
+                            "pt_conn_new",
+                            "pt_conn_end",
+                            "pt_conn_err");
+        }
+    }
+
+    @Test
     void trace_lockedOnAConnection_ignoresOthers() throws Exception {
         try (ServerUnderTest proxy = answering("", "");
                 Wire kept = ScriptedClient.connect(port)) {

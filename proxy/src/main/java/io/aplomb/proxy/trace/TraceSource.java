@@ -6,11 +6,11 @@ import java.util.Locale;
 /** What can be traced. Sources and events have the names of HAProxy's nearest ones. */
 public enum TraceSource {
     H2("HTTP/2 multiplexer", "rx_hdr", "h2s_end", "h2s_err"),
-    FCGI("FastCGI multiplexer", "rsp_hdrs", "fstrm_end", "fstrm_err"),
-    H1("HTTP/1 multiplexer", "rx_hdrs", "h1s_end", "h1s_err"),
+    FCGI("FastCGI multiplexer", "rsp_headers", "fstrm_end", "fstrm_err"),
+    H1("HTTP/1 multiplexer", "rx_headers", "h1s_end", "h1s_err"),
     STREAM("Applicative stream", "sc_state", "strm_free", "strm_err"),
     CHECK("Health-check", "tcp_check_eval", "hchck_succ", "hchck_err"),
-    PT("Passthrough multiplexer", "ptc_new", "ptc_end", "ptc_err");
+    PT("Passthrough multiplexer", "pt_conn_new", "pt_conn_end", "pt_conn_err");
 
     /** What happens to a stream or a check. */
     public enum Event {
