@@ -165,9 +165,14 @@ public final class HaproxyProgram implements ProxyProgram {
     }
 
     /** What would fail later fails here, before a former process is told to end. */
-    private static void prepareProcess(GlobalSettings global) throws StartException {
+    private static void prepareProcess(ProxyConfig config) throws StartException {
+        GlobalSettings global = config.global();
         try {
-            Privileges.check(identity(global.process()));
+            boolean leavesRoot = Privileges.successor(identity(global.process())).isPresent();
+            Optional<String> unfit = ForeignSources.refusal(config, leavesRoot);
+            if (unfit.isPresent()) {
+                throw new StartException(unfit.get());
+            }
         } catch (IOException unknown) {
             throw new StartException(String.valueOf(unknown.getMessage()), unknown);
         }
@@ -296,7 +301,7 @@ public final class HaproxyProgram implements ProxyProgram {
             if (config == null) {
                 throw new StartException("the configuration has errors");
             }
-            prepareProcess(config.global());
+            prepareProcess(config);
             boolean master = setup.master() || master();
             RootAccess root = master ? keepRoot(setup, config.global()) : new RootAccess();
             InheritedSockets inherited = inherit(setup, master);
@@ -420,6 +425,10 @@ public final class HaproxyProgram implements ProxyProgram {
             }
             if (!next.listens()) {
                 return refused(next, ProxyRun.NO_LISTENER);
+            }
+            Optional<String> unfit = ForeignSources.refusal(next.config, false);
+            if (unfit.isPresent()) {
+                return refused(next, unfit.get());
             }
             try {
                 server.reload(next.config, binder);

@@ -63,27 +63,20 @@ public final class Privileges {
     }
 
     /**
-     * The user for whom {@link #drop} would give root up; empty where it would not.
+     * The user for whom {@link #drop} would give root up; empty where it would not. Looks the names
+     * up and changes nothing.
      *
      * @throws IOException for a name that this machine does not know
      */
     public static OptionalInt successor(Identity wanted) throws IOException {
+        OptionalInt gid = id(wanted.gid(), wanted.group(), GROUPS, "group");
         OptionalInt uid = id(wanted.uid(), wanted.user(), USERS, "user");
         boolean drops =
                 uid.orElse(ROOT) != ROOT
                         && Processes.getuid() == ROOT
+                        && !isMissing(gid, IdMap.groups())
                         && !isMissing(uid, IdMap.users());
         return drops ? uid : OptionalInt.empty();
-    }
-
-    /**
-     * Looks the names up and changes nothing.
-     *
-     * @throws IOException for one that this machine does not know
-     */
-    public static void check(Identity wanted) throws IOException {
-        var _ = id(wanted.gid(), wanted.group(), GROUPS, "group");
-        var _ = id(wanted.uid(), wanted.user(), USERS, "user");
     }
 
     private static boolean isMissing(OptionalInt id, IdMap there) {
