@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,6 +32,7 @@ class MasterModeTest {
     @TempDir private Path folder;
     private final int port = Ports.free();
     private final List<Process> started = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
 
     @AfterEach
     void end() throws InterruptedException {
@@ -152,6 +155,17 @@ class MasterModeTest {
         return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
     }
 
+    /** As where {@code /tmp} is mounted {@code noexec}. Only a process of its own shows that. */
+    @Test
+    void proxy_withoutNettysNativeLibrary_serves() throws Exception {
+        environment.put("JAVA_TOOL_OPTIONS", "-Dio.netty.transport.noNative=true");
+        start("", "-W -S DIR/master");
+        awaitSocket("master");
+        try (Wire client = ScriptedClient.connect(port)) {
+            assertThat(client.send("GET / HTTP/1.0\r\n\r\n").readHead()).contains(" 204 ");
+        }
+    }
+
     private Process start(String global, String options) throws IOException {
         Path file =
                 Files.writeString(
@@ -174,9 +188,10 @@ class MasterModeTest {
         for (String word : options.split(" ")) {
             command.add(word.replace("DIR", folder.toString()));
         }
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
         started.add(
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
+                builder.redirectErrorStream(true)
                         .redirectOutput(
                                 ProcessBuilder.Redirect.appendTo(folder.resolve("said").toFile()))
                         .start());

@@ -42,9 +42,6 @@ final class Registrations {
     /** A change of mode is a system call, and costs what edges save on some eight events. */
     private static final int SHORT_READS_BEFORE_EDGES = 16;
 
-    /** With EPOLLPRI: a read stops short at urgent data, though more may wait behind it. */
-    private static final EpollIoOps EDGES = EpollIoOps.EPOLLET.with(EpollIoOps.valueOf(0x2));
-
     /** Each at most once. */
     private final Deque<Entry> changed = new ArrayDeque<>();
 
@@ -79,8 +76,11 @@ final class Registrations {
         }
     }
 
-    /** The way from a channel to epoll. */
+    /** The way from a channel to epoll. Netty's constants of epoll load only where that works. */
     private final class Entry implements IoRegistration {
+        /** With EPOLLPRI: a read stops short at urgent data, though more may wait behind it. */
+        private static final EpollIoOps EDGES = EpollIoOps.EPOLLET.with(EpollIoOps.valueOf(0x2));
+
         private final IoRegistration registration;
         private final EpollIoHandle channel;
         private EpollIoOps committed = EpollIoOps.NONE;
