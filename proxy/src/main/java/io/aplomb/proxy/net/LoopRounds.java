@@ -37,7 +37,7 @@ final class LoopRounds implements IoHandlerFactory {
             for (Runnable task = last.poll(); task != null; task = last.poll()) {
                 try {
                     task.run();
-                } catch (RuntimeException bug) { // it must not end the loop
+                } catch (RuntimeException | Error bug) { // it must not end the loop
                     Faults.report(bug);
                 }
             }

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;
+import io.netty.util.IllegalReferenceCountException;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +116,7 @@ public final class Output {
                     socket.sendAddress(
                             bytes.memoryAddress(), bytes.readerIndex(), bytes.writerIndex()));
             return !bytes.isReadable();
-        } catch (IOException broken) {
+        } catch (IOException | IllegalReferenceCountException broken) {
             return false; // Netty's attempt fails too, and tells the handler
         }
     }

@@ -51,7 +51,12 @@ final class ShortReads {
         if (!config.isAutoRead() || !socket.isOpen() || isBulk()) {
             return false;
         }
-        ByteBuf bytes = buffers.forRead(config.getAllocator(), bufferBytes);
+        ByteBuf bytes;
+        try {
+            bytes = buffers.forRead(config.getAllocator(), bufferBytes);
+        } catch (OutOfMemoryError none) {
+            return false; // from here it would end the loop; Netty's read tells the handler
+        }
         int count = receive(bytes);
         if (count <= 0) {
             bytes.release();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -15,6 +16,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.util.IllegalReferenceCountException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whichever way they take, bytes arrive once and in order. */
+/** Whichever way they take, bytes arrive once and in order; a fault costs one connection. */
 @Timeout(60)
 class OutputTest {
 
@@ -144,5 +146,37 @@ class OutputTest {
                 });
         assertThat(written.join().refCnt()).isZero();
         assertThat(fault.get(30, SECONDS)).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void write_ofABufferThatABugHasReleased_tellsTheHandler() throws Exception {
+        inOneRound(() -> write("gone").release());
+        assertThat(fault.get(30, SECONDS)).hasCauseInstanceOf(IllegalReferenceCountException.class);
+        inOneRound(() -> {});
+    }
+
+    @Test
+    void read_withoutMemoryForABuffer_tellsTheHandler() throws Exception {
+        inOneRound(() -> output.channel().config().setAllocator(new Exhausted()));
+        peer.send("?");
+        assertThat(fault.get(30, SECONDS)).isInstanceOf(OutOfMemoryError.class);
+        inOneRound(() -> {});
+    }
+
+    private static final class Exhausted extends AbstractByteBufAllocator {
+        @Override
+        protected ByteBuf newHeapBuffer(int bytes, int mostBytes) {
+            throw new OutOfMemoryError();
+        }
+
+        @Override
+        protected ByteBuf newDirectBuffer(int bytes, int mostBytes) {
+            throw new OutOfMemoryError();
+        }
+
+        @Override
+        public boolean isDirectBufferPooled() {
+            return true;
+        }
     }
 }
