@@ -9,6 +9,7 @@ import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.unix.UnixChannel;
 import io.netty.util.UncheckedBooleanSupplier;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -175,6 +176,8 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
      * Goes on with a turn of accepts until the kernel has no more, or the admission is found full.
      * Netty's own judgement is by bytes, and would end each turn after one connection: the last of
      * a burst would wait for as many rounds of a busy loop as there are before it.
+     *
+     * <p>NIO stays at one: it accepts a whole turn before the admission hears of the first.
      */
     private final class GatedAccepts extends DefaultMaxMessagesRecvByteBufAllocator {
 
@@ -199,7 +202,9 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
 
                 @Override
                 public boolean continueReading() {
-                    return channel.config().isAutoRead() && ++accepted < maxMessagesPerRead();
+                    return channel instanceof UnixChannel
+                            && channel.config().isAutoRead()
+                            && ++accepted < maxMessagesPerRead();
                 }
 
                 @Override

@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(60)
 class AcceptorTest {
 
-    private final Loops loops = Loops.start(Transport.best(), 1);
+    @SuppressWarnings("NullAway.Init") // by each test, for its transport
+    private Loops loops;
 
     /** For each connection the time of its round, which stands still within one. */
     private final BlockingQueue<Long> rounds = new LinkedBlockingQueue<>();
@@ -32,9 +33,15 @@ class AcceptorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 2", "tune.maxaccept 5, 4", "tune.maxaccept -1, 1"})
-    void accept_twentyThatWait_takesAsManyInARoundAsAllowed(String global, int roundCount)
-            throws Exception {
+    @CsvSource({
+        "EPOLL, '', 2",
+        "EPOLL, tune.maxaccept 5, 4",
+        "EPOLL, tune.maxaccept -1, 1",
+        "NIO, '', 20"
+    })
+    void accept_twentyThatWait_takesAsManyInARoundAsAllowed(
+            Transport transport, String global, int roundCount) throws Exception {
+        loops = Loops.start(transport, 1);
         Listener listener = listen(global);
         for (int i = 0; i < 20; i++) {
             try (Socket client = new Socket()) {
