@@ -128,6 +128,9 @@ class PorterTest {
                         .formatted(tlsPort, site, list, authority);
         Path config = configure("a", port, planted, lines);
         ProcessHandle porter = porterOf(start());
+        assertThat(Path.of("/proc/" + porter.pid() + "/environ"))
+                .content(ISO_8859_1)
+                .doesNotContain("java.io.tmpdir");
 
         link("own/planted.map", loot);
         Files.writeString(list, loot + "\n");
@@ -219,7 +222,7 @@ class PorterTest {
     }
 
     private Process start() throws Exception {
-        Process proxy =
+        ProcessBuilder builder =
                 new ProcessBuilder(
                                 Launcher.built().toString(),
                                 "proxy",
@@ -229,8 +232,10 @@ class PorterTest {
                                 "-S",
                                 folder.resolve("master").toString())
                         .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("said").toFile())
-                        .start();
+                        .redirectOutput(folder.resolve("said").toFile());
+        // Root would unpack its libraries there, and load what the user has put in their place.
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + own);
+        Process proxy = builder.start();
         started.add(proxy);
         Patience.await(
                 "root is given up",

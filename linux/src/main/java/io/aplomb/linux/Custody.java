@@ -64,6 +64,28 @@ public record Custody(int suspect) {
      * @throws java.nio.file.NoSuchFileException where nothing is, and the user could put nothing
      */
     public Path resolve(Path path) throws IOException {
+        Path real = follow(path);
+        if (Node.at(real).isShared()) {
+            throw shared(real);
+        }
+        return real;
+    }
+
+    /**
+     * For a directory such as {@code /tmp}.
+     *
+     * @throws Breach where the user could replace a file that another has just made there
+     */
+    public void checkScratch(Path directory) throws IOException {
+        Path real = follow(directory);
+        Node node = Node.at(real);
+        if (node.isShared() && (node.mode() & STICKY) == 0) {
+            throw new Breach(
+                    real, "may be written by its group or by everybody, and is not sticky");
+        }
+    }
+
+    private Path follow(Path path) throws IOException {
         Deque<Path> ahead = new ArrayDeque<>();
         path.toAbsolutePath().forEach(ahead::add);
         Path root = path.toAbsolutePath().getRoot();
@@ -82,9 +104,6 @@ public record Custody(int suspect) {
                 }
                 here = target.isAbsolute() ? root : here;
             }
-        }
-        if (Node.at(here).isShared()) {
-            throw shared(here);
         }
         return here;
     }

@@ -70,6 +70,15 @@ class CustodyTest {
     }
 
     @Test
+    void scratch_thatOthersMayWrite_mustBeSticky() throws IOException {
+        custody.checkScratch(inner);
+        custody.checkScratch(mode(inner, 01777));
+
+        assertThatThrownBy(() -> custody.checkScratch(mode(inner, 0777)))
+                .isInstanceOf(Custody.Breach.class);
+    }
+
+    @Test
     void part_ofTheUser_isABreach() {
         assertThatThrownBy(() -> new Custody(Processes.getuid()).resolve(file))
                 .isInstanceOf(Custody.Breach.class)

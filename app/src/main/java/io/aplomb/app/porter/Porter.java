@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +60,22 @@ public final class Porter implements Renewal.Source {
                     "-XX:TieredStopAtLevel=1",
                     "-Xms16m",
                     "-Xlog:disable",
-                    // No files in /tmp or the working directory, where the proxy may write too.
+                    // No files of known names in /tmp or the working directory.
                     "-XX:-UsePerfData",
                     "-XX:+DisableAttachMechanism",
                     "-XX:+SuppressFatalErrorMessage",
                     "-XX:-CreateCoredumpOnCrash");
+
+    /** Where the reader unpacks Netty's libraries, to load them by their names. */
+    private static final Path SCRATCH = Path.of("/tmp");
+
+    /**
+     * Variables that are the proxy's options too, or lead to code that nobody has checked. The
+     * others stay, as the configuration may name them.
+     */
+    private static final Pattern STEERING =
+            Pattern.compile(
+                    "(JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS|LD_(PRELOAD|LIBRARY_PATH|AUDIT))=");
 
     /** All ports that need root; their names fit a pipe and an argument. */
     private static final int MAX_ADDRESSES = 1024;
@@ -106,7 +118,7 @@ public final class Porter implements Renewal.Source {
                     Processes.spawnAlone(
                             "/bin/sh",
                             command.stream().map(Porter::octets).toList(),
-                            Processes.environment(),
+                            environment(),
                             pipe.readFd(),
                             pair.getLast());
             return new Porter(pipe.writeFd(), pair.getFirst());
@@ -118,6 +130,12 @@ public final class Porter implements Renewal.Source {
         }
     }
 
+    private static List<String> environment() throws IOException {
+        return Processes.environment().stream()
+                .filter(variable -> !STEERING.matcher(variable).lookingAt())
+                .toList();
+    }
+
     private static List<String> java(Custody custody) throws IOException {
         Path home = Path.of(System.getProperty("java.home"));
         Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
@@ -126,6 +144,7 @@ public final class Porter implements Renewal.Source {
         for (Path part : List.of(java, home.resolve("lib/modules"), jar)) {
             var _ = custody.resolve(part);
         }
+        custody.checkScratch(SCRATCH);
         List<String> command = new ArrayList<>(List.of(java.toString()));
         command.addAll(JAVA_OPTIONS);
         if (Files.exists(cache)) {
