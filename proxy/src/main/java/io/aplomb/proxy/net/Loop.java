@@ -90,7 +90,10 @@ public final class Loop {
         return copy;
     }
 
-    /** Runs a task when all events of this round are dealt with and their output is sent. */
+    /**
+     * Runs a task when all events of this round are dealt with and their output is sent. What it
+     * writes itself could wait for the next event.
+     */
     public void afterRound(Runnable task) {
         round.last().add(task);
     }
