@@ -190,8 +190,11 @@ load() { # NAME SCENARIO SECONDS -> requests, errors, then p50, p99 and p99.9 in
 # In pieces like the rounds: the compiler has to see connections begin and end too, or it starts over in the first round.
 warm_up() { # NAME SCENARIO SECONDS
   local end=$((SECONDS + $3))
-  # In mode tcp each begins with a connection to the origin, and a few hundred leave that path to the interpreter.
-  [ "$2" != tcp ] || by_wrk $((($3 + 1) / 2)) "http://127.0.0.1:$((port[$1] + 10))/small" -H 'Connection: close' > /dev/null
+  # A few thousand of them leave that path cold, and the compiler at work for minutes: so a crowd of them comes first.
+  case $1:$2 in
+    aplomb:small | aplomb:lean) load "$1" close $((($3 + 2) / 3)) > /dev/null ;;
+    aplomb:tcp) by_wrk $((($3 + 2) / 3)) "http://127.0.0.1:$((port[$1] + 10))/small" -H 'Connection: close' > /dev/null ;;
+  esac
   while [ $SECONDS -lt $end ]; do load "$1" "$2" $(($3 < 2 ? 1 : 2)) > /dev/null; done
 }
 ticks() { # all threads' CPU of a process and its children, in clock ticks
