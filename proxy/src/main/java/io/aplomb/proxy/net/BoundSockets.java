@@ -21,7 +21,7 @@ public final class BoundSockets {
 
     private BoundSockets() {}
 
-    /** Whether a line is for such sockets. */
+    /** Whether a line is for such sockets: TCP, at a port that it names. */
     public static boolean suits(Bind bind) {
         return switch (bind.endpoint()) {
             case EndpointSpec.Inet(var _, int port) -> port != 0;

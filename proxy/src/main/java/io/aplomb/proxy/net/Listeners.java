@@ -48,16 +48,7 @@ public final class Listeners {
             throws BindFailure {
         Listener listener = new Listener(admission, loops, backlog(bind));
         // A port that the kernel chose would be another one after a pause.
-        boolean fixedPort =
-                switch (bind.endpoint()) {
-                    case EndpointSpec.Inet inet -> inet.port() != 0;
-                    case EndpointSpec.Host _ -> true;
-                    case EndpointSpec.Unix _,
-                            EndpointSpec.AbstractUnix _,
-                            EndpointSpec.Descriptor _ ->
-                            false;
-                };
-        if (fixedPort && transport == Transport.EPOLL) {
+        if (BoundSockets.suits(bind) && transport == Transport.EPOLL) {
             listener.ownPort();
         }
         try {
