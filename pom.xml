@@ -17,24 +17,28 @@
     </licenses>
 
     <modules>
-        <module>testkit</module>
+        <module>tests/testkit</module>
         <module>examples/progres</module>
-        <module>base</module>
-        <module>http</module>
-        <module>sample</module>
-        <module>model</module>
-        <module>formats</module>
-        <module>vrrp</module>
-        <module>layer4</module>
-        <module>monitor</module>
-        <module>cluster</module>
-        <module>linux</module>
-        <module>lab</module>
-        <module>proxy</module>
-        <module>control</module>
+        <module>foundation/base</module>
+        <module>foundation/http</module>
+        <module>foundation/linux</module>
+        <module>foundation/api</module>
+        <module>foundation/host</module>
+        <module>balancer/core</module>
+        <module>balancer/runtime</module>
+        <module>virtual-ip/core</module>
+        <module>lab/core</module>
+        <module>virtual-ip/runtime</module>
+        <module>cluster/core</module>
+        <module>cluster/runtime</module>
+        <module>monitoring/core</module>
+        <module>monitoring/runtime</module>
+        <module>doctor</module>
         <module>console</module>
+        <module>daemon</module>
+        <module>lab/runtime</module>
         <module>app</module>
-        <module>acceptance</module>
+        <module>tests/system</module>
     </modules>
 
     <properties>
@@ -84,6 +88,106 @@
 
     <dependencyManagement>
         <dependencies>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-testkit</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-base</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-http</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-linux</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-api</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-host</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-balancer-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-balancer-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-virtual-ip-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-lab-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-virtual-ip-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-cluster-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-cluster-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-monitoring-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-monitoring-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-doctor</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-console</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-daemon</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-lab-runtime</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.aplomb</groupId>
+                <artifactId>aplomb-app</artifactId>
+                <version>${project.version}</version>
+            </dependency>
             <dependency>
                 <groupId>io.netty</groupId>
                 <artifactId>netty-bom</artifactId>

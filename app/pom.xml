@@ -19,83 +19,52 @@
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-formats</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-host</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-cluster</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-balancer-runtime</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-proxy</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-virtual-ip-runtime</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-control</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-cluster-core</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-lab</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-cluster-runtime</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-console</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-monitoring-runtime</artifactId>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-linux</artifactId>
-            <version>${project.version}</version>
+            <artifactId>aplomb-doctor</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.google.code.gson</groupId>
-            <artifactId>gson</artifactId>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-daemon</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.github.java-diff-utils</groupId>
-            <artifactId>java-diff-utils</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-api</artifactId>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-lab-runtime</artifactId>
         </dependency>
         <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
-            <groupId>ch.qos.logback</groupId>
-            <artifactId>logback-classic</artifactId>
-        </dependency>
-        <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
-            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
     </dependencies>
 
     <build>
-        <resources>
-            <resource>
-                <directory>src/main/resources</directory>
-                <filtering>true</filtering>
-                <includes>
-                    <include>io/aplomb/app/version.txt</include>
-                </includes>
-            </resource>
-            <resource>
-                <directory>src/main/resources</directory>
-                <excludes>
-                    <exclude>io/aplomb/app/version.txt</exclude>
-                </excludes>
-            </resource>
-        </resources>
         <plugins>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -9,26 +9,24 @@
     </parent>
 
     <artifactId>aplomb-console</artifactId>
-    <description>The console: API, live events and web pages.</description>
+    <description>Console: HTTP API, live events and web pages.</description>
 
     <dependencies>
         <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-base</artifactId>
-            <version>${project.version}</version>
         </dependency>
         <dependency>
             <groupId>io.aplomb</groupId>
-            <artifactId>aplomb-model</artifactId>
-            <version>${project.version}</version>
-        </dependency>
-        <dependency>
-            <groupId>org.slf4j</groupId>
-            <artifactId>slf4j-api</artifactId>
+            <artifactId>aplomb-api</artifactId>
         </dependency>
         <dependency>
             <groupId>com.google.code.gson</groupId>
             <artifactId>gson</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
             <groupId>org.webjars.npm</groupId>
@@ -43,7 +41,6 @@
         <dependency>
             <groupId>io.aplomb</groupId>
             <artifactId>aplomb-testkit</artifactId>
-            <version>${project.version}</version>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -1,15 +1,16 @@
 package io.aplomb.app;
 
-import io.aplomb.app.cluster.SimulateRun;
-import io.aplomb.app.cluster.client.ClusterRun;
-import io.aplomb.app.cluster.programs.ClusterUsage;
-import io.aplomb.app.mon.MonRun;
-import io.aplomb.app.mon.MoncmdRun;
-import io.aplomb.app.process.ProcessName;
-import io.aplomb.app.process.ProcessSignals;
-import io.aplomb.app.process.Tether;
-import io.aplomb.app.proxy.ProxyRun;
-import io.aplomb.app.vrrp.VrrpRun;
+import io.aplomb.balancer.service.cli.ProxyRun;
+import io.aplomb.cluster.cli.client.ClusterRun;
+import io.aplomb.cluster.cli.command.ClusterUsage;
+import io.aplomb.cluster.cli.simulate.SimulateRun;
+import io.aplomb.host.process.ProcessName;
+import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.host.process.Tether;
+import io.aplomb.monitoring.cli.MonRun;
+import io.aplomb.monitoring.cli.MoncmdRun;
+import io.aplomb.vip.cli.VrrpRun;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;

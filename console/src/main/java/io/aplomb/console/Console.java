@@ -7,6 +7,7 @@ import io.aplomb.console.api.Api;
 import io.aplomb.console.api.Json;
 import io.aplomb.console.api.Services;
 import io.aplomb.console.audit.AuditLog;
+import io.aplomb.console.backend.Platform;
 import io.aplomb.console.http.Gzip;
 import io.aplomb.console.http.RefusedException;
 import io.aplomb.console.http.Reply;

@@ -3,6 +3,7 @@ package io.aplomb.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.console.access.Role;
+import io.aplomb.console.backend.Platform;
 import io.aplomb.console.demo.FakePlatform;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.access.TokenStore;
+import io.aplomb.console.backend.Platform;
 import io.aplomb.console.demo.FakePlatform;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package io.aplomb.console.api;
 
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.Action.MembershipVerb;
+import io.aplomb.api.platform.Action.MonitorVerb;
+import io.aplomb.api.platform.Action.NodeVerb;
+import io.aplomb.api.platform.Action.ResourceVerb;
+import io.aplomb.api.platform.Action.ServerVerb;
+import io.aplomb.api.platform.Outcome;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.Operation.Handler;
 import io.aplomb.console.api.Operation.Method;
 import io.aplomb.console.api.Operation.Note;
 import io.aplomb.console.http.RefusedException;
 import io.aplomb.console.http.Reply;
-import io.aplomb.model.platform.Action;
-import io.aplomb.model.platform.Action.MembershipVerb;
-import io.aplomb.model.platform.Action.MonitorVerb;
-import io.aplomb.model.platform.Action.NodeVerb;
-import io.aplomb.model.platform.Action.ResourceVerb;
-import io.aplomb.model.platform.Action.ServerVerb;
-import io.aplomb.model.platform.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.aplomb.console.api;
 
 import com.google.gson.reflect.TypeToken;
-import io.aplomb.console.Platform;
-import io.aplomb.console.Platform.Document;
-import io.aplomb.console.Platform.DocumentName;
-import io.aplomb.console.Platform.Version;
+import io.aplomb.api.platform.Outcome;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.Operation.Kind;
 import io.aplomb.console.api.Operation.Method;
 import io.aplomb.console.api.Operation.Note;
 import io.aplomb.console.api.Operation.Query;
+import io.aplomb.console.backend.Platform;
+import io.aplomb.console.backend.Platform.Document;
+import io.aplomb.console.backend.Platform.DocumentName;
+import io.aplomb.console.backend.Platform.Version;
 import io.aplomb.console.http.RefusedException;
 import io.aplomb.console.http.Reply;
-import io.aplomb.model.platform.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

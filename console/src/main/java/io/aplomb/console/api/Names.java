@@ -1,16 +1,16 @@
 package io.aplomb.console.api;
 
+import io.aplomb.api.platform.ClusterPart;
+import io.aplomb.api.platform.ClusterPart.NodePart;
+import io.aplomb.api.platform.MachinePart;
+import io.aplomb.api.platform.MachinePart.MonitorPart;
+import io.aplomb.api.platform.MachinePart.VirtualIpPart;
+import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.ProxyPart;
+import io.aplomb.api.platform.ProxyPart.BackendPart;
+import io.aplomb.api.platform.ProxyPart.ServerPart;
 import io.aplomb.base.Suggestions;
 import io.aplomb.console.http.RefusedException;
-import io.aplomb.model.platform.ClusterPart;
-import io.aplomb.model.platform.ClusterPart.NodePart;
-import io.aplomb.model.platform.MachinePart;
-import io.aplomb.model.platform.MachinePart.MonitorPart;
-import io.aplomb.model.platform.MachinePart.VirtualIpPart;
-import io.aplomb.model.platform.Picture;
-import io.aplomb.model.platform.ProxyPart;
-import io.aplomb.model.platform.ProxyPart.BackendPart;
-import io.aplomb.model.platform.ProxyPart.ServerPart;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

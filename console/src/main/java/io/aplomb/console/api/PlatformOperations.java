@@ -2,13 +2,13 @@ package io.aplomb.console.api;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import io.aplomb.api.platform.Picture;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.api.Operation.Kind;
 import io.aplomb.console.api.Operation.Query;
 import io.aplomb.console.http.RefusedException;
 import io.aplomb.console.http.Reply;
 import io.aplomb.console.live.Plots;
-import io.aplomb.model.platform.Picture;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.aplomb.console.api;
 
-import io.aplomb.console.Platform;
 import io.aplomb.console.access.Door;
 import io.aplomb.console.access.Sessions;
 import io.aplomb.console.access.TokenStore;
 import io.aplomb.console.audit.AuditLog;
+import io.aplomb.console.backend.Platform;
 import io.aplomb.console.live.Live;
 
 /** What operations are made of. */

@@ -2,6 +2,7 @@ package io.aplomb.console.api;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.aplomb.api.platform.Outcome;
 import io.aplomb.base.Clock;
 import io.aplomb.console.access.Attempts;
 import io.aplomb.console.access.Caller;
@@ -13,7 +14,6 @@ import io.aplomb.console.audit.Deed;
 import io.aplomb.console.http.RefusedException;
 import io.aplomb.console.http.Reply;
 import io.aplomb.console.http.Request;
-import io.aplomb.model.platform.Outcome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

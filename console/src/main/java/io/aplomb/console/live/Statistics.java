@@ -1,11 +1,11 @@
 package io.aplomb.console.live;
 
-import io.aplomb.model.platform.MachinePart;
-import io.aplomb.model.platform.Picture;
-import io.aplomb.model.platform.ProxyPart;
-import io.aplomb.model.platform.ProxyPart.BackendPart;
-import io.aplomb.model.platform.ProxyPart.FrontendPart;
-import io.aplomb.model.platform.ProxyPart.Traffic;
+import io.aplomb.api.platform.MachinePart;
+import io.aplomb.api.platform.Picture;
+import io.aplomb.api.platform.ProxyPart;
+import io.aplomb.api.platform.ProxyPart.BackendPart;
+import io.aplomb.api.platform.ProxyPart.FrontendPart;
+import io.aplomb.api.platform.ProxyPart.Traffic;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,13 +1,13 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.model.platform.Action.NodeVerb;
-import io.aplomb.model.platform.Action.ResourceVerb;
-import io.aplomb.model.platform.ClusterPart;
-import io.aplomb.model.platform.ClusterPart.LinkPart;
-import io.aplomb.model.platform.ClusterPart.NodePart;
-import io.aplomb.model.platform.ClusterPart.NodeState;
-import io.aplomb.model.platform.ClusterPart.ResourcePart;
-import io.aplomb.model.platform.Outcome;
+import io.aplomb.api.platform.Action.NodeVerb;
+import io.aplomb.api.platform.Action.ResourceVerb;
+import io.aplomb.api.platform.ClusterPart;
+import io.aplomb.api.platform.ClusterPart.LinkPart;
+import io.aplomb.api.platform.ClusterPart.NodePart;
+import io.aplomb.api.platform.ClusterPart.NodeState;
+import io.aplomb.api.platform.ClusterPart.ResourcePart;
+import io.aplomb.api.platform.Outcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

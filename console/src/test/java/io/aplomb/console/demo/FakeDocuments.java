@@ -1,9 +1,9 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.console.Platform.Document;
-import io.aplomb.console.Platform.DocumentName;
-import io.aplomb.console.Platform.Version;
-import io.aplomb.model.platform.Outcome;
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.console.backend.Platform.Document;
+import io.aplomb.console.backend.Platform.DocumentName;
+import io.aplomb.console.backend.Platform.Version;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.console.Platform;
-import io.aplomb.model.platform.Action;
-import io.aplomb.model.platform.Action.MonitorVerb;
-import io.aplomb.model.platform.MachinePart;
-import io.aplomb.model.platform.MachinePart.MonitorPart;
-import io.aplomb.model.platform.MachinePart.VirtualIpPart;
-import io.aplomb.model.platform.Outcome;
-import io.aplomb.model.platform.Picture;
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.Action.MonitorVerb;
+import io.aplomb.api.platform.MachinePart;
+import io.aplomb.api.platform.MachinePart.MonitorPart;
+import io.aplomb.api.platform.MachinePart.VirtualIpPart;
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.api.platform.Picture;
+import io.aplomb.console.backend.Platform;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

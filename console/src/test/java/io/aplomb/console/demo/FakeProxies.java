@@ -1,11 +1,11 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.model.platform.Action.ServerVerb;
-import io.aplomb.model.platform.ProxyPart;
-import io.aplomb.model.platform.ProxyPart.BackendPart;
-import io.aplomb.model.platform.ProxyPart.FrontendPart;
-import io.aplomb.model.platform.ProxyPart.ServerPart;
-import io.aplomb.model.platform.ProxyPart.Traffic;
+import io.aplomb.api.platform.Action.ServerVerb;
+import io.aplomb.api.platform.ProxyPart;
+import io.aplomb.api.platform.ProxyPart.BackendPart;
+import io.aplomb.api.platform.ProxyPart.FrontendPart;
+import io.aplomb.api.platform.ProxyPart.ServerPart;
+import io.aplomb.api.platform.ProxyPart.Traffic;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

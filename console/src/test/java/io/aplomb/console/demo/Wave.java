@@ -1,6 +1,6 @@
 package io.aplomb.console.demo;
 
-import io.aplomb.model.platform.ProxyPart.Traffic;
+import io.aplomb.api.platform.ProxyPart.Traffic;
 
 /**
  * Traffic that rises and falls around a mean, each of its own period. What counts is the integral

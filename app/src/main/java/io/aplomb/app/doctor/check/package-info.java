@@ -1,5 +1,0 @@
-/** From facts to findings. Pure. */
-@NullMarked
-package io.aplomb.app.doctor.check;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.aplomb.app.doctor.facts;
-
-/**
- * Memory of a machine.
- *
- * @param availableBytes that programs may have without swapping
- */
-public record Memory(long sizeBytes, long availableBytes) {}

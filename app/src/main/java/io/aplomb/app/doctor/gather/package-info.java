@@ -1,5 +1,0 @@
-/** Asks this machine for its facts. What cannot be asked is left out, never guessed. */
-@NullMarked
-package io.aplomb.app.doctor.gather;
-
-import org.jspecify.annotations.NullMarked;

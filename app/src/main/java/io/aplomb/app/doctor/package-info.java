@@ -1,5 +1,0 @@
-/** {@code aplomb doctor}: what would take the service down, and what to do about it. */
-@NullMarked
-package io.aplomb.app.doctor;
-
-import org.jspecify.annotations.NullMarked;

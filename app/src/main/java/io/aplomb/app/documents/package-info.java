@@ -1,8 +1,0 @@
-/**
- * The configurations of all machines in one place: their texts, their history, what differs, and
- * putting another text in force on several machines or on none.
- */
-@NullMarked
-package io.aplomb.app.documents;
-
-import org.jspecify.annotations.NullMarked;

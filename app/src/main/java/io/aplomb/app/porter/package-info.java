@@ -1,7 +1,0 @@
-/**
- * What stays root beside a proxy with a {@code user}, and how the proxy asks it: docs/process.md.
- */
-@NullMarked
-package io.aplomb.app.porter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * {@code aplomb system}: what availability needs of the operating system, shown, put in force on
- * request, and taken back.
- */
-@NullMarked
-package io.aplomb.app.system;
-
-import org.jspecify.annotations.NullMarked;

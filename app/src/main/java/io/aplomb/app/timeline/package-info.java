@@ -1,7 +1,0 @@
-/**
- * What happened to the service: processes write events down, and a command tells what they cost.
- */
-@NullMarked
-package io.aplomb.app.timeline;
-
-import org.jspecify.annotations.NullMarked;

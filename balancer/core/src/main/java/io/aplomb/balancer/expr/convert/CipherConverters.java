@@ -1,0 +1,107 @@
+package io.aplomb.balancer.expr.convert;
+
+import static io.aplomb.balancer.expr.Parameter.required;
+import static io.aplomb.balancer.expr.value.SampleType.BIN;
+
+import io.aplomb.balancer.expr.ArgumentException;
+import io.aplomb.balancer.expr.ArgumentType;
+import io.aplomb.balancer.expr.Arguments;
+import io.aplomb.balancer.expr.CompiledConverter;
+import io.aplomb.balancer.expr.value.Value;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Base64;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/** AES both ways, but for {@code aes_gcm_dec} of {@link CryptoConverters}: manual 7.3.1. */
+final class CipherConverters {
+
+    private static final int TAG_OCTETS = 16;
+
+    private CipherConverters() {}
+
+    static void register(ConverterTable table) {
+        chained(table, "aes_cbc_enc", Cipher.ENCRYPT_MODE);
+        chained(table, "aes_cbc_dec", Cipher.DECRYPT_MODE);
+        table.converter("aes_gcm_enc")
+                .turns(BIN, BIN)
+                .takes(
+                        required("bits", ArgumentType.INTEGER),
+                        required("nonce", ArgumentType.TEXT),
+                        required("key", ArgumentType.TEXT),
+                        required("aead_tag", ArgumentType.VARIABLE))
+                .compiledBy(CipherConverters::sealed);
+    }
+
+    private static void chained(ConverterTable table, String name, int mode) {
+        table.converter(name)
+                .turns(BIN, BIN)
+                .takes(
+                        required("bits", ArgumentType.INTEGER),
+                        required("nonce", ArgumentType.TEXT),
+                        required("key", ArgumentType.TEXT))
+                .compiledBy(
+                        arguments -> {
+                            long bits = CryptoConverters.keyBits(arguments);
+                            Operand nonce = CryptoConverters.encodedOperand(arguments, 1);
+                            Operand key = CryptoConverters.encodedOperand(arguments, 2);
+                            return (context, value) -> {
+                                byte[] start = CryptoConverters.decoded(nonce, context);
+                                byte[] secret = CryptoConverters.decoded(key, context);
+                                return start == null || secret == null || secret.length * 8L != bits
+                                        ? null
+                                        : chained(mode, value, start, secret);
+                            };
+                        });
+    }
+
+    private static @Nullable Value chained(int mode, Value value, byte[] start, byte[] secret) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/CBC/PKCS5Padding");
+            cipher.init(mode, new SecretKeySpec(secret, "AES"), new IvParameterSpec(start));
+            return Value.of(cipher.doFinal(BinaryConverters.octets(value)));
+        } catch (GeneralSecurityException refused) {
+            return null;
+        }
+    }
+
+    /** The tag goes into a variable, in base64 as {@code aes_gcm_dec} takes it. */
+    private static CompiledConverter sealed(Arguments arguments) throws ArgumentException {
+        long bits = CryptoConverters.keyBits(arguments);
+        Operand nonce = CryptoConverters.encodedOperand(arguments, 1);
+        Operand key = CryptoConverters.encodedOperand(arguments, 2);
+        var tag = arguments.variable(3);
+        return (context, value) -> {
+            byte[] start = CryptoConverters.decoded(nonce, context);
+            byte[] secret = CryptoConverters.decoded(key, context);
+            if (start == null || secret == null || secret.length * 8L != bits) {
+                return null;
+            }
+            byte[] sealed = sealed(BinaryConverters.octets(value), start, secret);
+            if (sealed == null) {
+                return null;
+            }
+            int length = sealed.length - TAG_OCTETS;
+            byte[] made = Arrays.copyOfRange(sealed, length, sealed.length);
+            context.variables().set(tag, Value.of(Base64.getEncoder().encodeToString(made)));
+            return Value.of(Arrays.copyOf(sealed, length));
+        };
+    }
+
+    private static byte @Nullable [] sealed(byte[] text, byte[] start, byte[] secret) {
+        try {
+            Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher.init(
+                    Cipher.ENCRYPT_MODE,
+                    new SecretKeySpec(secret, "AES"),
+                    new GCMParameterSpec(TAG_OCTETS * 8, start));
+            return cipher.doFinal(text);
+        } catch (GeneralSecurityException | IllegalArgumentException refused) {
+            return null;
+        }
+    }
+}

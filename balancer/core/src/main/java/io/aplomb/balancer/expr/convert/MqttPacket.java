@@ -1,0 +1,188 @@
+package io.aplomb.balancer.expr.convert;
+
+import io.aplomb.balancer.expr.value.Octets;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** A CONNECT or CONNACK of MQTT 3.1, 3.1.1 or 5.0. Sections are those of the OASIS standard 5.0. */
+final class MqttPacket {
+    static final int CONNECT = 1;
+    static final int CONNACK = 2;
+
+    private static final int VERSION_5 = 5;
+    private static final int RESERVED_FLAG = 0x01;
+    private static final int WILL_FLAG = 0x04;
+    private static final int PASSWORD_FLAG = 0x40;
+    private static final int USER_FLAG = 0x80;
+
+    /** How a property is written: section 2.2.2.2. */
+    private enum Form {
+        BYTE,
+        SHORT,
+        INTEGER,
+        TEXT,
+        PAIR,
+        UNKNOWN
+    }
+
+    private final ByteBuffer in;
+    private final Map<String, String> fields = new HashMap<>();
+    private int type;
+    private boolean valid;
+    private boolean hasProperties;
+
+    private MqttPacket(byte[] octets) {
+        in = ByteBuffer.wrap(octets);
+    }
+
+    /** Null while its end has not come. */
+    static @Nullable MqttPacket read(byte[] octets) {
+        MqttPacket packet = new MqttPacket(octets);
+        try {
+            return packet.parse() ? packet : null;
+        } catch (BufferUnderflowException incomplete) {
+            return null;
+        }
+    }
+
+    static boolean isProperty(String name) {
+        return name.matches("[1-9]\\d?") && formOf(Integer.parseInt(name)) != Form.UNKNOWN;
+    }
+
+    boolean isValid() {
+        return valid;
+    }
+
+    /** A field by its name or a property by its number; one that is left out is empty or 0. */
+    @Nullable String field(int ofType, String name) {
+        if (!valid || type != ofType || (isProperty(name) && !hasProperties)) {
+            return null;
+        }
+        boolean number = isProperty(name) && formOf(Integer.parseInt(name)) != Form.TEXT;
+        return fields.getOrDefault(name, number ? "0" : "");
+    }
+
+    /** Section 2.1; returns whether enough has come to judge it. */
+    private boolean parse() {
+        int first = octet();
+        type = first >> 4;
+        int length = first == CONNECT << 4 || first == CONNACK << 4 ? variableInteger() : -1;
+        if (length < 0 || length > in.remaining()) {
+            return length < 0;
+        }
+        in.limit(in.position() + length);
+        try {
+            valid = (type == CONNECT ? connect() : connack()) && !in.hasRemaining();
+        } catch (BufferUnderflowException longerThanAnnounced) {
+            valid = false;
+        }
+        return true;
+    }
+
+    /** Section 3.1. */
+    private boolean connect() {
+        String protocol = text("protocol_name");
+        int version = number("protocol_version", octet());
+        int flags = number("flags", octet());
+        number("keepalive", in.getChar());
+        hasProperties = version == VERSION_5;
+        boolean known =
+                version == 3
+                        ? protocol.equals("MQIsdp")
+                        : protocol.equals("MQTT") && (version == 4 || hasProperties);
+        if (!known || (flags & RESERVED_FLAG) != 0 || !properties()) {
+            return false;
+        }
+        text("client_identifier");
+        if ((flags & WILL_FLAG) != 0) {
+            if (!properties()) {
+                return false;
+            }
+            text("will_topic");
+            text("will_payload");
+        }
+        if ((flags & USER_FLAG) != 0) {
+            text("username");
+        }
+        if ((flags & PASSWORD_FLAG) != 0) {
+            text("password");
+        }
+        return true;
+    }
+
+    /** Section 3.2; only its length tells the version. */
+    private boolean connack() {
+        int flags = number("flags", octet());
+        number("reason_code", octet());
+        hasProperties = in.hasRemaining();
+        number("protocol_version", hasProperties ? VERSION_5 : 4);
+        return flags <= 1 && properties();
+    }
+
+    private boolean properties() {
+        int length = hasProperties ? variableInteger() : 0;
+        int end = in.position() + length;
+        while (in.position() < end) {
+            int id = octet();
+            String name = Integer.toString(id);
+            switch (formOf(id)) {
+                case BYTE -> number(name, octet());
+                case SHORT -> number(name, in.getChar());
+                case INTEGER -> number(name, in.getInt());
+                case TEXT -> text(name);
+                case PAIR -> {
+                    text(name);
+                    text(name);
+                }
+                case UNKNOWN -> {
+                    return false;
+                }
+            }
+        }
+        return in.position() == end;
+    }
+
+    private static Form formOf(int id) {
+        return switch (id) {
+            case 1, 23, 25, 36, 37, 40, 41, 42 -> Form.BYTE;
+            case 19, 33, 34 -> Form.SHORT;
+            case 2, 17, 24, 39 -> Form.INTEGER;
+            case 3, 8, 9, 18, 21, 22, 26, 28, 31 -> Form.TEXT;
+            case 38 -> Form.PAIR;
+            default -> Form.UNKNOWN;
+        };
+    }
+
+    /** Section 1.5.5; -1 for one of more than four octets. */
+    private int variableInteger() {
+        int value = 0;
+        for (int i = 0; i < Integer.BYTES; i++) {
+            int octet = octet();
+            value |= (octet & 0x7F) << (7 * i);
+            if (octet < 0x80) {
+                return value;
+            }
+        }
+        return -1;
+    }
+
+    private int octet() {
+        return in.get() & 0xFF;
+    }
+
+    private int number(String name, int value) {
+        fields.put(name, Integer.toUnsignedString(value));
+        return value;
+    }
+
+    private String text(String name) {
+        byte[] octets = new byte[in.getChar()];
+        in.get(octets);
+        String text = Octets.text(octets);
+        fields.put(name, text);
+        return text;
+    }
+}

@@ -1,0 +1,57 @@
+package io.aplomb.balancer.expr.convert;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The path of a request as what it names, whatever way it was written: so that a rule for {@code
+ * /admin} also sees {@code //x/..%2f%61dmin}.
+ */
+final class PathText {
+
+    private static final String ENCODED = " #%?\"<>\\^`{|}";
+
+    private PathText() {}
+
+    /**
+     * The path decoded, with doubled slashes as one and without dot segments (RFC 3986 section
+     * 5.2.4), each of them also where it was percent-encoded. Null for one that is wrongly encoded,
+     * does not begin at the root, or leaves it.
+     */
+    static @Nullable String clean(String path) {
+        String decoded = UrlConverters.decode(path.replace("+", "%2B"), false);
+        if (decoded == null || !decoded.startsWith("/") || decoded.indexOf('\0') >= 0) {
+            return null;
+        }
+        Deque<String> segments = new ArrayDeque<>();
+        String[] all = decoded.split("/", -1);
+        for (String segment : all) {
+            if (segment.equals("..")) {
+                if (segments.pollLast() == null) {
+                    return null;
+                }
+            } else if (!segment.isEmpty() && !segment.equals(".")) {
+                segments.addLast(segment);
+            }
+        }
+        String last = all[all.length - 1];
+        boolean folder = last.isEmpty() || last.equals(".") || last.equals("..");
+        String joined = "/" + String.join("/", segments);
+        return folder && !segments.isEmpty() ? joined + "/" : joined;
+    }
+
+    /** The path with what may not stand in a request's target percent-encoded. */
+    static String encode(String path) {
+        StringBuilder out = new StringBuilder(path.length());
+        for (int i = 0; i < path.length(); i++) {
+            char c = path.charAt(i);
+            if (c <= ' ' || c >= 0x7F || ENCODED.indexOf(c) >= 0) {
+                out.append("%%%02X".formatted(c & 0xFF));
+            } else {
+                out.append(c);
+            }
+        }
+        return out.toString();
+    }
+}

@@ -1,0 +1,53 @@
+package io.aplomb.balancer.expr.facts;
+
+import io.aplomb.base.Bytes;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The lists of a ClientHello as they were on the wire, without their lengths (RFC 8446 section
+ * 4.1.2).
+ *
+ * @param version {@code legacy_version}: 0x0303 for TLS 1.2 and 1.3
+ * @param ciphersHash XXH64 of all cipher suites, also of those that were cut off
+ * @param extensions their types
+ */
+public record ClientOffer(
+        int version,
+        long ciphersHash,
+        Bytes ciphers,
+        Bytes extensions,
+        Bytes groups,
+        Bytes pointFormats,
+        Bytes versions,
+        Bytes signatures) {
+
+    /** What fits into {@code tune.ssl.capture-buffer-size}, which is filled list after list. */
+    public ClientOffer within(int roomBytes) {
+        int left = roomBytes;
+        List<Bytes> kept = new ArrayList<>();
+        for (Bytes list :
+                List.of(ciphers, extensions, groups, pointFormats, versions, signatures)) {
+            int length = Math.min(left, list.length());
+            kept.add(Bytes.of(Arrays.copyOf(list.toArray(), length)));
+            left -= length;
+        }
+        return new ClientOffer(
+                version,
+                ciphersHash,
+                kept.get(0),
+                kept.get(1),
+                kept.get(2),
+                kept.get(3),
+                kept.get(4),
+                kept.get(5));
+    }
+
+    /** The 16-bit numbers of one of the lists. */
+    public static IntStream codes(Bytes list) {
+        return IntStream.range(0, list.length() / 2)
+                .map(index -> (list.at(2 * index) & 0xFF) << 8 | (list.at(2 * index + 1) & 0xFF));
+    }
+}

@@ -1,0 +1,51 @@
+package io.aplomb.balancer.expr.fetch;
+
+import static io.aplomb.balancer.expr.value.SampleType.BIN;
+import static io.aplomb.balancer.expr.value.SampleType.SINT;
+
+import io.aplomb.balancer.expr.CompiledFetch;
+import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.expr.value.Value;
+import java.util.function.Function;
+
+/** Bodies as far as they were waited for: manual section 7.3.6. */
+final class BodyFetches {
+
+    private BodyFetches() {}
+
+    static void register(FetchTable table) {
+        define(table, Direction.REQUEST, "req.body");
+        define(table, Direction.RESPONSE, "res.body");
+    }
+
+    private static void define(FetchTable table, Direction direction, String name) {
+        table.fetch(name)
+                .gives(BIN)
+                .reads(direction.body)
+                .as(fetch(direction, body -> Value.of(body.slice(0, body.length()))));
+        table.fetch(name + "_len")
+                .gives(SINT)
+                .reads(direction.body)
+                .as(fetch(direction, body -> Value.of(body.length())));
+        table.fetch(name + "_size")
+                .gives(SINT)
+                .reads(direction.body)
+                .as(fetch(direction, BodyFetches::size));
+    }
+
+    private static Value size(Payload body) {
+        return Value.of(body.announcedLength() < 0 ? body.length() : body.announcedLength());
+    }
+
+    private static CompiledFetch fetch(Direction direction, Function<Payload, Value> read) {
+        return new Moving(
+                context -> {
+                    Payload body = direction.body(context);
+                    return body == null ? null : read.apply(body);
+                },
+                context -> {
+                    Payload body = direction.body(context);
+                    return body == null || !body.complete();
+                });
+    }
+}

@@ -1,0 +1,98 @@
+package io.aplomb.balancer.expr.fetch;
+
+import static io.aplomb.balancer.expr.Parameter.optional;
+import static io.aplomb.balancer.expr.value.SampleType.BIN;
+import static io.aplomb.balancer.expr.value.SampleType.SINT;
+import static io.aplomb.balancer.expr.value.SampleType.STR;
+
+import io.aplomb.balancer.expr.ArgumentType;
+import io.aplomb.balancer.expr.CompiledFetch;
+import io.aplomb.balancer.expr.Requirement;
+import io.aplomb.balancer.expr.facts.CipherSuites;
+import io.aplomb.balancer.expr.facts.ClientOffer;
+import io.aplomb.balancer.expr.facts.TlsFacts;
+import io.aplomb.balancer.expr.value.SampleType;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.base.Bytes;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * What a client offered in its hello, of which fingerprints such as JA3 are made (manual 7.3.4).
+ */
+final class OfferFetches {
+
+    private OfferFetches() {}
+
+    static void register(FetchTable table) {
+        whole(table, "protocol_hello_id", SINT, offer -> Value.of(offer.version()));
+        whole(table, "cipherlist_xxh", SINT, offer -> Value.of(offer.ciphersHash()));
+        whole(table, "ecformats_bin", BIN, offer -> binary(offer.pointFormats()));
+        list(table, "cipherlist_bin", BIN, ClientOffer::ciphers, OfferFetches::binary);
+        list(table, "cipherlist_hex", STR, ClientOffer::ciphers, OfferFetches::hex);
+        list(table, "cipherlist_str", STR, ClientOffer::ciphers, OfferFetches::names);
+        list(table, "extlist_bin", BIN, ClientOffer::extensions, OfferFetches::binary);
+        list(table, "eclist_bin", BIN, ClientOffer::groups, OfferFetches::binary);
+        list(table, "sigalgs_bin", BIN, ClientOffer::signatures, OfferFetches::binary);
+        list(table, "supported_versions_bin", BIN, ClientOffer::versions, OfferFetches::binary);
+    }
+
+    private static void whole(
+            FetchTable table, String name, SampleType type, Function<ClientOffer, Value> read) {
+        table.fetch("ssl_fc_" + name).gives(type).reads(Requirement.CLIENT_SESSION).as(fetch(read));
+    }
+
+    private static void list(
+            FetchTable table,
+            String name,
+            SampleType type,
+            Function<ClientOffer, Bytes> list,
+            Function<Bytes, Value> form) {
+        table.fetch("ssl_fc_" + name)
+                .takes(optional("filter_option", ArgumentType.INTEGER))
+                .gives(type)
+                .reads(Requirement.CLIENT_SESSION)
+                .compiledBy(
+                        arguments ->
+                                arguments.integer(0, 0) == 0
+                                        ? fetch(list.andThen(form))
+                                        : fetch(
+                                                list.andThen(OfferFetches::withoutGrease)
+                                                        .andThen(form)));
+    }
+
+    private static CompiledFetch fetch(Function<ClientOffer, Value> read) {
+        return context -> {
+            TlsFacts tls = context.clientConnection().tls();
+            ClientOffer offer = tls == null ? null : tls.offer();
+            return offer == null ? null : read.apply(offer);
+        };
+    }
+
+    /** RFC 8701 section 2: 0x0A0A, 0x1A1A and so on are picked at random and mean nothing. */
+    private static Bytes withoutGrease(Bytes list) {
+        ByteBuffer kept = ByteBuffer.allocate(list.length());
+        ClientOffer.codes(list)
+                .filter(code -> (code & 0x0F) != 0x0A || (code >> 8) != (code & 0xFF))
+                .forEach(code -> kept.putShort((short) code));
+        return Bytes.of(Arrays.copyOf(kept.array(), kept.position()));
+    }
+
+    private static Value binary(Bytes list) {
+        return Value.of(list.toArray());
+    }
+
+    private static Value hex(Bytes list) {
+        return Value.of(HexFormat.of().withUpperCase().formatHex(list.toArray()));
+    }
+
+    private static Value names(Bytes list) {
+        return Value.of(
+                ClientOffer.codes(list)
+                        .mapToObj(CipherSuites::name)
+                        .collect(Collectors.joining(",")));
+    }
+}

@@ -1,0 +1,45 @@
+package io.aplomb.balancer.expr.fetch;
+
+import io.aplomb.balancer.expr.facts.Payload;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A ClientHello in the form of SSL 2, in which old clients also offer TLS: RFC 5246 appendix E.2.
+ */
+final class Ssl2Hello {
+    private static final int MARK = 0x8000;
+    private static final int CLIENT_HELLO = 1;
+    private static final int LENGTH_BYTES = 2;
+
+    /** Length, type, version, and the lengths of cipher specs, session id and challenge. */
+    private static final int HEAD_BYTES = 11;
+
+    private Ssl2Hello() {}
+
+    /** The version that it offers, major in the high octet; -1 unless a whole one is there. */
+    static int version(@Nullable Payload payload) {
+        return payload != null && size(payload) > 0 && !isPartial(payload) ? word(payload, 3) : -1;
+    }
+
+    /** Whether more input may make it one. */
+    static boolean isPartial(@Nullable Payload payload) {
+        return payload != null && size(payload) > payload.length();
+    }
+
+    /** How many octets it has at least; 0 if it is none. */
+    private static int size(Payload payload) {
+        if (payload.length() > 0 && payload.octet(0) << 8 < MARK) {
+            return 0;
+        }
+        if (payload.length() < HEAD_BYTES) {
+            return HEAD_BYTES;
+        }
+        int size = LENGTH_BYTES + word(payload, 0) - MARK;
+        int parts = word(payload, 5) + word(payload, 7) + word(payload, 9);
+        return payload.octet(2) == CLIENT_HELLO && size == HEAD_BYTES + parts ? size : 0;
+    }
+
+    private static int word(Payload payload, int at) {
+        return payload.octet(at) << 8 | payload.octet(at + 1);
+    }
+}

@@ -1,0 +1,5 @@
+/** Log-format strings and the ready-made log formats: HAProxy manual section 8.2. */
+@NullMarked
+package io.aplomb.balancer.expr.log;
+
+import org.jspecify.annotations.NullMarked;

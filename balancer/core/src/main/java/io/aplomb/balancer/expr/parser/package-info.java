@@ -1,0 +1,5 @@
+/** Parser for sample expressions: a fetch followed by converters. */
+@NullMarked
+package io.aplomb.balancer.expr.parser;
+
+import org.jspecify.annotations.NullMarked;

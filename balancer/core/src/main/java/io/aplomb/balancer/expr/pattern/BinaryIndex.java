@@ -1,0 +1,32 @@
+package io.aplomb.balancer.expr.pattern;
+
+import io.aplomb.balancer.expr.value.Value;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Octets given as hexadecimal digits: manual section 7.1.5. */
+final class BinaryIndex<T> implements PatternIndex<T> {
+
+    private final Map<Value, T> byOctets = new ConcurrentHashMap<>();
+
+    @Override
+    public void add(String pattern, T meaning) throws BadPatternException {
+        try {
+            byOctets.putIfAbsent(Value.of(HexFormat.of().parseHex(pattern)), meaning);
+        } catch (IllegalArgumentException notHex) {
+            throw new BadPatternException("an even number of hex digit is expected");
+        }
+    }
+
+    @Override
+    public @Nullable T find(Value value) {
+        return byOctets.get(value);
+    }
+
+    @Override
+    public boolean remove(String pattern) {
+        return false;
+    }
+}

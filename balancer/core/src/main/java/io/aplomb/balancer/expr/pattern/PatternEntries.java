@@ -1,0 +1,64 @@
+package io.aplomb.balancer.expr.pattern;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+
+/** The entries of one version of a {@link PatternSet}, whose lock guards them. */
+final class PatternEntries {
+
+    private final LinkedHashSet<PatternEntry> inOrder = new LinkedHashSet<>();
+    private final Map<String, List<PatternEntry>> byPattern = new HashMap<>();
+
+    void add(PatternEntry entry) {
+        inOrder.add(entry);
+        byPattern.merge(entry.pattern(), List.of(entry), PatternEntries::joined);
+    }
+
+    private static List<PatternEntry> joined(List<PatternEntry> some, List<PatternEntry> more) {
+        List<PatternEntry> both = new ArrayList<>(some);
+        both.addAll(more);
+        return both;
+    }
+
+    List<PatternEntry> of(String pattern) {
+        return byPattern.getOrDefault(pattern, List.of());
+    }
+
+    boolean removeAll(String pattern) {
+        List<PatternEntry> gone = byPattern.remove(pattern);
+        if (gone != null) {
+            gone.forEach(inOrder::remove);
+        }
+        return gone != null;
+    }
+
+    void remove(PatternEntry entry) {
+        inOrder.remove(entry);
+        byPattern.computeIfPresent(
+                entry.pattern(),
+                (_, all) -> {
+                    List<PatternEntry> rest = all.stream().filter(e -> e != entry).toList();
+                    return rest.isEmpty() ? null : rest;
+                });
+    }
+
+    List<PatternEntry> numbered(long number) {
+        return inOrder.stream().filter(entry -> entry.number() == number).toList();
+    }
+
+    List<PatternEntry> all() {
+        return List.copyOf(inOrder);
+    }
+
+    /** Those that can be found: of equal patterns the first. */
+    List<PatternEntry> firsts() {
+        return inOrder.stream().filter(entry -> of(entry.pattern()).getFirst() == entry).toList();
+    }
+
+    int size() {
+        return inOrder.size();
+    }
+}

@@ -1,0 +1,97 @@
+package io.aplomb.balancer.expr.pattern;
+
+import io.aplomb.balancer.expr.value.SampleType;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.base.net.IpAddress;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** A pattern and, in a map, the value it leads to. The value may change at any time. */
+public final class PatternEntry {
+
+    private static final AtomicLong NUMBERS = new AtomicLong(0x1000);
+
+    /** Digits that surely fit a 64-bit integer. */
+    private static final int MAX_DIGITS = 18;
+
+    private final long number = NUMBERS.getAndIncrement();
+    private final String pattern;
+    private final int line;
+    private volatile @Nullable Meaning meaning;
+
+    /** The value in all types a map can give, so that finding it makes nothing. */
+    private record Meaning(Value text, @Nullable Value integer, @Nullable Value address) {}
+
+    /**
+     * @param value null in a list of patterns alone
+     * @param line of the file, 0 when it came at run time
+     */
+    PatternEntry(String pattern, @Nullable String value, int line) {
+        this.pattern = pattern;
+        this.line = line;
+        this.meaning = value == null ? null : meaning(value);
+    }
+
+    /** Identifies it on the runtime socket, as HAProxy's address of the entry does. */
+    public long number() {
+        return number;
+    }
+
+    /** The text as it was given. */
+    public String pattern() {
+        return pattern;
+    }
+
+    int line() {
+        return line;
+    }
+
+    /** The value as it was given, or null when there is none. */
+    public @Nullable String text() {
+        Meaning now = meaning;
+        return now == null ? null : now.text.asText();
+    }
+
+    /** The value as that type, or null when it is not one. */
+    public @Nullable Value value(SampleType type) {
+        Meaning now = meaning;
+        if (now == null) {
+            return null;
+        }
+        return switch (type) {
+            case SINT -> now.integer;
+            case ADDR -> now.address;
+            default -> now.text;
+        };
+    }
+
+    void set(String value) {
+        meaning = meaning(value);
+    }
+
+    private static Meaning meaning(String text) {
+        return new Meaning(Value.of(text), integer(text), address(text));
+    }
+
+    private static @Nullable Value integer(String text) {
+        int start = text.startsWith("-") ? 1 : 0;
+        int digits = text.length() - start;
+        if (digits == 0 || digits > MAX_DIGITS) {
+            return null;
+        }
+        for (int i = start; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9') {
+                return null;
+            }
+        }
+        return Value.of(Long.parseLong(text));
+    }
+
+    private static @Nullable Value address(String text) {
+        boolean maybe =
+                !text.isEmpty()
+                        && (text.indexOf(':') >= 0 || Character.digit(text.charAt(0), 10) >= 0);
+        IpAddress address = maybe ? IpAddress.parse(text) : null;
+        return address == null ? null : Value.of(address);
+    }
+}

@@ -1,0 +1,122 @@
+package io.aplomb.balancer.expr.pattern;
+
+import io.aplomb.base.SourcePosition;
+import java.security.PublicKey;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All pattern sets of a configuration. Filled while it is read, by one thread; then only asked, by
+ * any.
+ */
+public final class PatternSets {
+
+    private final SampleResources files;
+    private final Map<String, PublicKey> publicKeys = new ConcurrentHashMap<>();
+    private final PatternCache cache = new PatternCache();
+    private final Map<String, PatternSet> named = new LinkedHashMap<>();
+    private final List<PatternSet> used = new ArrayList<>();
+    private final Map<Integer, PatternSet> numbersGiven = new TreeMap<>();
+
+    /** Sets whose files come from there. */
+    public PatternSets(SampleResources files) {
+        this.files = files;
+    }
+
+    /**
+     * The set of a file for a rule that changes it; it stays empty unless an ACL or map uses it.
+     */
+    public PatternSet named(String file) {
+        return named.computeIfAbsent(file, name -> new PatternSet(name, cache));
+    }
+
+    /** How many outcomes of slow look-ups in files are remembered. */
+    public void cacheSize(int entries) {
+        cache.resize(entries);
+    }
+
+    /** Those that {@code jwt_verify} has read, by file: variables may name them too. Any thread. */
+    public Map<String, PublicKey> publicKeys() {
+        return publicKeys;
+    }
+
+    public SampleResources resources() {
+        return files;
+    }
+
+    /** The set of a file for a map converter, or null when the file cannot be read. */
+    public @Nullable PatternSet ofMap(String file, SourcePosition user) throws BadPatternException {
+        return read(file, true, user, "map");
+    }
+
+    /**
+     * The set of a file for an ACL, or null when the file cannot be read.
+     *
+     * @param twoColumns whether values follow the patterns: flag {@code -M}
+     */
+    public @Nullable PatternSet ofAcl(String file, boolean twoColumns, SourcePosition user)
+            throws BadPatternException {
+        return read(file, twoColumns, user, "acl");
+    }
+
+    private @Nullable PatternSet read(
+            String file, boolean twoColumns, SourcePosition user, String who)
+            throws BadPatternException {
+        PatternSet set = named(file);
+        Boolean before = set.readAsMap();
+        if (before == null) {
+            List<String> lines = files.lines(file);
+            if (lines == null) {
+                return null;
+            }
+            set.fill(PatternLines.read(lines, twoColumns), twoColumns);
+            used.add(set);
+        } else if (before != twoColumns) {
+            throw new BadPatternException(
+                    "the file '%s' is already used as a %s column file"
+                            .formatted(file, before ? "two" : "one"));
+        }
+        set.usedBy(who, user, who.equals("map"));
+        return set;
+    }
+
+    /**
+     * The set of the patterns written in an ACL.
+     *
+     * @param number that of {@code -u}, or -1
+     */
+    public PatternSet written(String criterion, int number, SourcePosition user) {
+        PatternSet set = new PatternSet(null, null);
+        set.usedBy("acl '" + criterion.split("[(,]", 2)[0] + "'", user, false);
+        used.add(set);
+        if (number >= 0) {
+            numbersGiven.put(number, set);
+        }
+        return set;
+    }
+
+    /** The sets that map converters use. */
+    public List<PatternSet> maps() {
+        return named.values().stream().filter(PatternSet::isMap).toList();
+    }
+
+    /** The sets in use by their numbers: that of {@code -u}, else the next free one from 0. */
+    public Map<Integer, PatternSet> numbered() {
+        Map<Integer, PatternSet> all = new TreeMap<>(numbersGiven);
+        int next = 0;
+        for (PatternSet set : used) {
+            if (!numbersGiven.containsValue(set)) {
+                while (all.containsKey(next)) {
+                    next++;
+                }
+                all.put(next, set);
+            }
+        }
+        return all;
+    }
+}

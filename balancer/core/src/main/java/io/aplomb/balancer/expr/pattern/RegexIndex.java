@@ -1,0 +1,65 @@
+package io.aplomb.balancer.expr.pattern;
+
+import io.aplomb.balancer.expr.value.Regexes;
+import io.aplomb.balancer.expr.value.Value;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import org.jspecify.annotations.Nullable;
+
+/** Regular expressions, tried in the order given: manual section 7.1.4. */
+final class RegexIndex<T> implements PatternIndex<T> {
+
+    private record Entry<T>(String source, Pattern regex, T meaning) {}
+
+    private final boolean ignoreCase;
+    private final GrowingList<Entry<T>> entries = new GrowingList<>();
+
+    RegexIndex(boolean ignoreCase) {
+        this.ignoreCase = ignoreCase;
+    }
+
+    @Override
+    public void add(String pattern, T meaning) throws BadPatternException {
+        try {
+            entries.add(new Entry<>(pattern, Regexes.compile(pattern, ignoreCase), meaning));
+        } catch (PatternSyntaxException wrong) {
+            throw new BadPatternException(
+                    "regex '%s' is invalid: %s near offset %d"
+                            .formatted(pattern, wrong.getDescription(), wrong.getIndex()));
+        }
+    }
+
+    @Override
+    public @Nullable T find(Value value) {
+        if (!(value instanceof Value.TextValue(String text))) {
+            return null;
+        }
+        GrowingList.Shown<Entry<T>> now = entries.shown();
+        for (int i = 0; i < now.size(); i++) {
+            if (Regexes.search(now.get(i).regex, text) != null) {
+                return now.get(i).meaning;
+            }
+        }
+        return null;
+    }
+
+    /** What the first expression found in the text makes of its meaning and the match. */
+    <R> @Nullable R search(String text, BiFunction<T, Matcher, R> use) {
+        GrowingList.Shown<Entry<T>> now = entries.shown();
+        for (int i = 0; i < now.size(); i++) {
+            Matcher matcher = Regexes.search(now.get(i).regex, text);
+            if (matcher != null) {
+                return use.apply(now.get(i).meaning, matcher);
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public boolean remove(String pattern) {
+        entries.removeIf(entry -> entry.source.equals(pattern));
+        return true;
+    }
+}

@@ -1,0 +1,47 @@
+package io.aplomb.balancer.expr.value;
+
+import java.util.regex.Matcher;
+
+/**
+ * The right-hand side of a {@code replace-} action or of {@code regsub}: {@code \0} to {@code \9}
+ * are the groups.
+ */
+public final class Replacement {
+
+    private Replacement() {}
+
+    /** The text with its references filled in; a group that took no part is empty. */
+    public static String expand(Matcher matcher, String template) {
+        if (template.indexOf('\\') < 0) {
+            return template;
+        }
+        StringBuilder out = new StringBuilder(template.length());
+        for (int i = 0; i < template.length(); i++) {
+            char c = template.charAt(i);
+            if (c != '\\' || i + 1 == template.length()) {
+                out.append(c);
+                continue;
+            }
+            char next = template.charAt(++i);
+            int octet = next == 'x' ? hexOctet(template, i + 1) : -1;
+            if (next >= '0' && next <= '9') {
+                out.append(RegexGroups.text(matcher, next - '0'));
+            } else if (octet >= 0) {
+                out.append((char) octet);
+                i += 2;
+            } else {
+                out.append(next);
+            }
+        }
+        return out.toString();
+    }
+
+    private static int hexOctet(String text, int at) {
+        if (at + 1 >= text.length()) {
+            return -1;
+        }
+        int high = Character.digit(text.charAt(at), 16);
+        int low = Character.digit(text.charAt(at + 1), 16);
+        return high < 0 || low < 0 ? -1 : high << 4 | low;
+    }
+}

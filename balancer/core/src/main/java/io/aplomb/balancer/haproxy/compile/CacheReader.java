@@ -1,0 +1,117 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.haproxy.value.SizeValue;
+import io.aplomb.balancer.model.CacheSection;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** {@code cache} sections (manual 6.2.1). */
+final class CacheReader {
+
+    private static final int MAX_MEGABYTES = 4095;
+    private static final long BYTES_PER_MEGABYTE = 1 << 20;
+
+    /** Unless it is given, the largest object is this part of the cache. */
+    private static final int OBJECT_DIVISOR = 256;
+
+    private final Load load;
+    private final Directives directives;
+    private final Registry<Draft> registry = new Registry<>();
+
+    CacheReader(Load load, Directives directives) {
+        this.load = load;
+        this.directives = directives;
+        registry.on(
+                "total-max-size",
+                (line, draft) ->
+                        draft.megabytes = line.integer("a number of megabytes", 1, MAX_MEGABYTES));
+        registry.on(
+                "max-object-size",
+                (line, draft) -> {
+                    draft.objectBytes = line.integer("a number of bytes", 0, Integer.MAX_VALUE);
+                    draft.objectBytesAt = line.last();
+                });
+        registry.on("max-age", (line, draft) -> draft.maxAgeSeconds = seconds(line));
+        registry.on(
+                "process-vary",
+                (line, draft) ->
+                        draft.vary = line.oneOf("setting", List.of("on", "off")).equals("on"));
+        registry.on(
+                "max-secondary-entries",
+                (line, draft) ->
+                        draft.variants = line.integer("a number of entries", 1, Integer.MAX_VALUE));
+    }
+
+    /** Takes the name of a cache, which has to exist. */
+    static String name(Line line, Load load) throws Refusal {
+        Word name = line.take("the name of a cache section");
+        Set<String> known = load.shared().caches.keySet();
+        if (known.isEmpty()) {
+            throw line.error(
+                    name,
+                    "unknown cache '%s'".formatted(name.text()),
+                    "add a section: cache " + name.text());
+        }
+        if (!known.contains(name.text())) {
+            throw line.unknown(name, "cache", known);
+        }
+        return name.text();
+    }
+
+    Set<String> keywords() {
+        return registry.keywords();
+    }
+
+    void read(Section section) {
+        Draft draft = new Draft();
+        for (Statement statement : section.statements()) {
+            directives.read(section, statement, registry, draft);
+        }
+        Findings findings = new Findings(load.diagnostics());
+        long totalBytes = draft.megabytes * BYTES_PER_MEGABYTE;
+        if (totalBytes == 0) {
+            findings.error(
+                    Findings.nameOf(section),
+                    "'%s' has no size".formatted(section.label()),
+                    "add, in megabytes: total-max-size 64");
+        } else if (draft.objectBytesAt != null && draft.objectBytes > totalBytes / 2) {
+            findings.error(
+                    draft.objectBytesAt,
+                    "an object may take half of 'total-max-size' at most",
+                    "write: max-object-size " + totalBytes / 2);
+        }
+        CacheSection cache =
+                new CacheSection(
+                        section.name(),
+                        totalBytes,
+                        draft.objectBytes == 0 ? totalBytes / OBJECT_DIVISOR : draft.objectBytes,
+                        draft.maxAgeSeconds,
+                        draft.vary,
+                        draft.variants);
+        directives.unique(section, load.shared().caches.put(section.name(), cache) != null);
+    }
+
+    /** HAProxy passes over a unit; that is harmless for "s" alone. */
+    private static int seconds(Line line) throws Refusal {
+        return line.value(
+                line.take("a number of seconds"),
+                text ->
+                        (int)
+                                SizeValue.parseInteger(
+                                        text.replaceFirst("s$", ""), 0, Integer.MAX_VALUE));
+    }
+
+    private static final class Draft {
+        private int megabytes;
+        private int objectBytes;
+        private @Nullable Word objectBytesAt;
+        private int maxAgeSeconds = 60;
+        private boolean vary;
+        private int variants = 10;
+    }
+}

@@ -1,0 +1,118 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.model.AcmeAuthority;
+import io.aplomb.balancer.model.AcmeCertificate;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code crt-store} sections, and {@code ssl-f-use} lines, which have the same words (manual of
+ * 3.2, 12.7).
+ */
+final class CertificateStoreReader {
+
+    private final Load load;
+    private final Registry<Draft> registry = new Registry<>();
+
+    CertificateStoreReader(Load load) {
+        this.load = load;
+        registry.on("crt-base", (line, draft) -> draft.base = line.text("a directory"));
+        registry.on("load", (line, draft) -> certificate(line, draft.base, "@" + draft.name));
+    }
+
+    Set<String> keywords() {
+        return registry.keywords();
+    }
+
+    void read(Section section, Directives directives) {
+        Draft draft = new Draft(section.name(), load.global().crtBase);
+        for (Statement statement : section.statements()) {
+            directives.read(section, statement, registry, draft);
+        }
+    }
+
+    /**
+     * Reads {@code crt FILE [alias NAME] [acme SECTION domains NAME,...]}.
+     *
+     * @param store under which {@code crt} finds it: {@code @store/alias}
+     * @return the file
+     */
+    String certificate(Line line, @Nullable String base, String store) throws Refusal {
+        Word file = null;
+        Word alias = null;
+        Word authority = null;
+        Word domains = null;
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            switch (word.text()) {
+                case "crt" -> file = line.take("a certificate");
+                case "alias" -> alias = line.take("a name");
+                case "acme" -> authority = line.take("the name of an acme section");
+                case "domains" -> domains = line.take("names such as www.example.org,example.org");
+                default ->
+                        throw line.error(
+                                word,
+                                "'%s' is not known here".formatted(word.text()),
+                                "crt, alias, acme and domains are; the key is in the certificate's"
+                                        + " file or beside it as FILE.key");
+            }
+        }
+        if (file == null) {
+            throw line.missing("crt FILE");
+        }
+        String path = load.paths().resolved(base, file.text());
+        if (authority == null) {
+            load.paths().check(line, file, path, "a certificate");
+        } else {
+            AcmeCertificate wanted = wanted(line, path, authority, domains);
+            load.shared().acmeCertificates.put(path, wanted);
+        }
+        load.shared().storedCertificates.put(store + "/" + file.text(), path);
+        if (alias != null) {
+            load.shared().storedCertificates.put(store + "/" + alias.text(), path);
+        }
+        return path;
+    }
+
+    private AcmeCertificate wanted(Line line, String path, Word authority, @Nullable Word domains)
+            throws Refusal {
+        AcmeAuthority known = load.shared().acme.get(authority.text());
+        if (known == null) {
+            throw line.unknown(authority, "acme section", load.shared().acme.keySet());
+        }
+        if (domains == null) {
+            throw line.error(authority, "'acme' needs the names to ask for", "add: domains NAME");
+        }
+        List<String> names =
+                new ArrayList<>(
+                        Arrays.stream(domains.text().split(","))
+                                .map(String::strip)
+                                .filter(name -> !name.isEmpty())
+                                .toList());
+        if (names.isEmpty() || names.stream().anyMatch(name -> name.startsWith("*"))) {
+            throw line.error(
+                    domains,
+                    "the challenge http-01 proves names one by one, no wildcards",
+                    "write: domains www.example.org,example.org");
+        }
+        return new AcmeCertificate(path, known, names, line.position());
+    }
+
+    /** A section being read. */
+    private static final class Draft {
+        private final String name;
+        private @Nullable String base;
+
+        Draft(String name, @Nullable String base) {
+            this.name = name;
+            this.base = base;
+        }
+    }
+}

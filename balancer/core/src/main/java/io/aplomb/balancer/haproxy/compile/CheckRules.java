@@ -1,0 +1,151 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.SampleExpression;
+import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.facts.VariableTarget;
+import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.model.CheckStep;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.base.Bytes;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.HexFormat;
+import java.util.List;
+
+/** The rules that {@code http-check} and {@code tcp-check} have in common (manual 4.2). */
+final class CheckRules {
+
+    private static final int MAX_PORT = 65_535;
+
+    private static final List<String> CONNECT_WORDS =
+            List.of(
+                    "default",
+                    "via-socks4",
+                    "port",
+                    "addr",
+                    "send-proxy",
+                    "ssl",
+                    "sni",
+                    "alpn",
+                    "proto",
+                    "linger",
+                    "comment");
+
+    private final Load load;
+
+    CheckRules(Load load) {
+        this.load = load;
+    }
+
+    /** {@code connect [default] [port P] [addr A] ...}. */
+    CheckStep.Connect connect(Line line) throws Refusal {
+        String comment = null;
+        EndpointSpec address = null;
+        int port = 0;
+        boolean tls = false;
+        String sni = null;
+        List<String> alpn = List.of();
+        boolean sendProxy = false;
+        SampleExpression computedPort = null;
+        boolean defaults = false;
+        Server.Protocol protocol = null;
+        boolean linger = false;
+        boolean viaSocks4 = false;
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            switch (word.text()) {
+                case "default" -> defaults = true;
+                case "via-socks4" -> viaSocks4 = true;
+                case "linger" -> linger = true;
+                case "comment" -> comment = line.text("a text");
+                case "addr" ->
+                        address =
+                                Addresses.resolved(
+                                        load, Addresses.plain(line, line.take("an address")));
+                case "port" -> {
+                    if (line.peek().matches("[0-9]*")) {
+                        port = line.integer("a port", 1, MAX_PORT);
+                    } else {
+                        computedPort = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
+                    }
+                }
+                case "ssl" -> tls = true;
+                case "send-proxy" -> sendProxy = true;
+                case "sni" -> sni = line.text("a host name");
+                case "alpn" -> alpn = TlsVersions.protocols(line);
+                case "proto" -> protocol = protocol(line);
+                default -> throw line.unknown(word, "'connect' parameter", CONNECT_WORDS);
+            }
+        }
+        return new CheckStep.Connect(
+                comment,
+                address,
+                port,
+                tls,
+                sni,
+                alpn,
+                sendProxy,
+                computedPort,
+                defaults,
+                protocol,
+                linger,
+                viaSocks4);
+    }
+
+    static Server.Protocol protocol(Line line) throws Refusal {
+        return switch (line.oneOf("protocol", List.of("h1", "h2", "fcgi", "none"))) {
+            case "h2" -> Server.Protocol.HTTP_2;
+            case "fcgi" -> Server.Protocol.FAST_CGI;
+            default -> Server.Protocol.HTTP_1;
+        };
+    }
+
+    /**
+     * {@code set-var(check.x) EXPR}, {@code set-var-fmt(check.x) FORMAT} and {@code
+     * unset-var(check.x)}.
+     */
+    CheckStep variable(Line line, String action) throws Refusal {
+        Word word = line.take("an action");
+        int open = word.text().indexOf('(');
+        if (open < 0 || !word.text().endsWith(")")) {
+            throw line.error(word, "'%s' needs a variable in parentheses".formatted(action));
+        }
+        VariableTarget target =
+                CounterActions.target(
+                        line, word.text().substring(open + 1, word.text().length() - 1));
+        if (action.equals("unset-var")) {
+            line.end();
+            return new CheckStep.SetVariable(null, target, null, null);
+        }
+        if (action.equals("set-var-fmt")) {
+            LogFormat format = format(line);
+            line.end();
+            return new CheckStep.SetVariable(null, target, null, format);
+        }
+        SampleExpression value = load.expressions().expression(line, UsePoint.HEALTH_CHECK);
+        line.end();
+        return new CheckStep.SetVariable(null, target, value, null);
+    }
+
+    LogFormat format(Line line) throws Refusal {
+        return load.expressions().data(line, UsePoint.HEALTH_CHECK);
+    }
+
+    /** The bytes that hexadecimal digits stand for. */
+    static Bytes hexadecimal(Line line, Word word) throws Refusal {
+        String text = word.text();
+        if (text.isEmpty() || text.length() % 2 != 0 || !text.matches("[0-9A-Fa-f]*")) {
+            throw line.error(
+                    word,
+                    "'%s' is not a sequence of bytes".formatted(text),
+                    "expected an even number of hexadecimal digits");
+        }
+        return Bytes.of(HexFormat.of().parseHex(text));
+    }
+
+    static Bytes octets(String text) {
+        return Bytes.of(Octets.of(text));
+    }
+}

@@ -1,0 +1,57 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.value.Address;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+
+/**
+ * {@code dispatch} and {@code option transparent} (manual 4.2): one address for all requests that
+ * no cookie sends to a server. It is a server like others, with the name HAProxy logs for none.
+ */
+final class DispatchDirectives {
+
+    private DispatchDirectives() {}
+
+    static void register(Registry<ProxyDraft> registry) {
+        registry.on(
+                "dispatch",
+                (line, proxy) -> {
+                    Word word = line.take("an address such as 192.168.1.10:80");
+                    Address address = Addresses.server(line, word);
+                    if (address.ports() != Address.Ports.ONE) {
+                        throw line.error(word, "'dispatch' needs a port", "write: 192.168.1.10:80");
+                    }
+                    line.end();
+                    ServerDraft server = named();
+                    server.endpoint = address.endpoint();
+                    server.addressAt = word;
+                    server.position = word.position();
+                    proxy.backend.dispatch = server;
+                });
+        for (String keyword : new String[] {"transparent", "option transparent"}) {
+            registry.onInvertible(keyword, DispatchDirectives::transparent);
+        }
+    }
+
+    private static void transparent(Line line, ProxyDraft proxy) throws Refusal {
+        line.end();
+        proxy.backend.transparent = !line.isModified();
+    }
+
+    /** Where the client wanted to go, or a rule says. */
+    static ServerDraft transparent() {
+        ServerDraft server = named();
+        server.endpoint = new EndpointSpec.Inet(null, 0);
+        server.usesClientPort = true;
+        return server;
+    }
+
+    private static ServerDraft named() {
+        ServerDraft server = new ServerDraft();
+        server.name = Server.NOBODY;
+        server.staysOutOfTables = true;
+        return server;
+    }
+}

@@ -1,0 +1,56 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Whether a backend's application and its servers go together (manual 10.1.2). */
+final class FastCgiCheck {
+
+    private FastCgiCheck() {}
+
+    static void check(ProxyDraft proxy, Map<String, FastCgiApp> applications, Findings findings) {
+        List<Word> servers = new ArrayList<>();
+        for (ServerDraft server : proxy.backend.servers) {
+            if (server.fastCgiAt != null) {
+                servers.add(server.fastCgiAt);
+            }
+            Word check = server.check.protocolAt;
+            if (check != null && check.is("fcgi") && proxy.backend.fastCgiApp == null) {
+                servers.add(check);
+            }
+        }
+        Word name = proxy.backend.fastCgiApp;
+        if (name == null && proxy.backend.check.connectsToApplication()) {
+            servers.add(Findings.nameOf(proxy.section));
+        }
+        if (name == null) {
+            for (Word server : servers) {
+                findings.error(
+                        server,
+                        "'%s' names no application for its FastCGI servers"
+                                .formatted(proxy.section.label()),
+                        "add: use-fcgi-app NAME, and a section: fcgi-app NAME");
+            }
+            return;
+        }
+        if (!applications.containsKey(name.text())) {
+            findings.missing(name, "fcgi-app", name.text(), applications.keySet());
+        }
+        if (!proxy.isHttp()) {
+            findings.error(
+                    name,
+                    "'%s' is in mode tcp, and FastCGI carries requests"
+                            .formatted(proxy.section.label()),
+                    "add: mode http");
+        }
+        if (servers.isEmpty()) {
+            findings.error(
+                    name,
+                    "no server of '%s' speaks FastCGI".formatted(proxy.section.label()),
+                    "add to the server: proto fcgi");
+        }
+    }
+}

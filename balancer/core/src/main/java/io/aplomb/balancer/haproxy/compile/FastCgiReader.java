@@ -1,0 +1,137 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.acl.AclTable;
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.model.FastCgiApp.Parameter;
+import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.Rule;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** {@code fcgi-app} sections (manual 10.1.1). */
+final class FastCgiReader {
+
+    private final Load load;
+    private final Directives directives;
+    private final Registry<Draft> registry = new Registry<>();
+
+    FastCgiReader(Load load, Directives directives) {
+        this.load = load;
+        this.directives = directives;
+        LogLines logs = new LogLines(load);
+        registry.on("acl", (line, draft) -> load.expressions().declare(line, draft.acls));
+        registry.on("docroot", (line, draft) -> draft.documentRoot = line.text("a path"));
+        registry.on("index", (line, draft) -> draft.index = line.text("a script's name"));
+        registry.on(
+                "path-info",
+                (line, draft) -> draft.pathInfo = load.expressions().pattern(line, false));
+        registry.on("set-param", this::parameter);
+        registry.on("pass-header", this::header);
+        registry.on("log-stderr", (line, draft) -> draft.errorLog.addAll(logs.targets(line)));
+        registry.onInvertible(
+                "option get-values", (line, draft) -> draft.asks = !line.isModified());
+        registry.onInvertible(
+                "option mpxs-conns", (line, draft) -> draft.multiplexes = !line.isModified());
+        registry.on(
+                "option max-reqs",
+                (line, draft) ->
+                        draft.maxRequests =
+                                line.integer("a number of requests", 1, Integer.MAX_VALUE));
+        registry.onInvertible(
+                "option keep-conn", (line, draft) -> draft.keepsConnections = !line.isModified());
+    }
+
+    Set<String> keywords() {
+        return registry.keywords();
+    }
+
+    void read(Section section) {
+        Draft draft = new Draft();
+        Word at = Findings.nameOf(section);
+        // Whoever logged in is known to applications, unless rules say something else.
+        draft.set("REMOTE_USER", load.expressions().builtIn("%[http_auth_user]", at), null, at);
+        draft.set("AUTH_TYPE", load.expressions().builtIn("%[http_auth_type]", at), null, at);
+        for (Statement statement : section.statements()) {
+            directives.read(section, statement, registry, draft);
+        }
+        String root = draft.documentRoot;
+        if (root == null) {
+            load.diagnostics()
+                    .error(
+                            at.position(),
+                            at.width(),
+                            "'%s' does not say where its scripts are".formatted(section.label()),
+                            "add: docroot /var/www");
+            root = "";
+        }
+        directives.unique(
+                section,
+                load.shared().fastCgiApps.put(section.name(), draft.build(section.name(), root))
+                        != null);
+    }
+
+    private void parameter(Line line, Draft draft) throws Refusal {
+        String name = line.text("a parameter's name");
+        Word value = line.take("a value");
+        LogFormat format = load.expressions().format(line, value, UsePoint.REQUEST);
+        draft.set(parameterName(name), format, condition(line, draft), line.keyword());
+    }
+
+    /** As HAProxy writes it: an application sees no other characters. */
+    private static String parameterName(String name) {
+        return name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+    }
+
+    private void header(Line line, Draft draft) throws Refusal {
+        String name = line.text("a header's name").toLowerCase(Locale.ROOT);
+        draft.passedHeaders.add(new Rule<>(name, condition(line, draft), line.position()));
+    }
+
+    private @Nullable Condition condition(Line line, Draft draft) throws Refusal {
+        return load.expressions().optionalCondition(line, draft.acls, UsePoint.REQUEST);
+    }
+
+    private static final class Draft {
+        private final AclTable acls = new AclTable();
+        private @Nullable String documentRoot;
+        private @Nullable String index;
+        private @Nullable Pattern pathInfo;
+        private boolean keepsConnections;
+        private boolean asks;
+        private boolean multiplexes;
+        private int maxRequests = 1;
+        private final List<Rule<Parameter>> parameters = new ArrayList<>();
+        private final List<Rule<String>> passedHeaders = new ArrayList<>();
+        private final List<LogTarget> errorLog = new ArrayList<>();
+
+        void set(String name, LogFormat value, @Nullable Condition condition, Word at) {
+            parameters.add(new Rule<>(new Parameter(name, value), condition, at.position()));
+        }
+
+        FastCgiApp build(String name, String root) {
+            return new FastCgiApp(
+                    name,
+                    root,
+                    index,
+                    pathInfo,
+                    keepsConnections,
+                    parameters,
+                    passedHeaders,
+                    errorLog,
+                    asks || (multiplexes && maxRequests > 1)
+                            ? new FastCgiApp.Sharing(asks, multiplexes, maxRequests)
+                            : null);
+        }
+    }
+}

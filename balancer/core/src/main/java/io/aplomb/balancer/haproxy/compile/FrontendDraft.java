@@ -1,0 +1,84 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.model.Captures;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.UseBackend;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a section being read says about receiving traffic. */
+final class FrontendDraft {
+
+    /** {@code ssl-f-use}: for all lines with {@code ssl}. */
+    final List<String> certificates = new ArrayList<>();
+
+    final List<BindDraft> binds = new ArrayList<>();
+
+    /** A line says where to listen, even one that is refused. */
+    boolean listens;
+
+    int maxConn;
+    int rateLimitSessions;
+    int backlog;
+    SocketDraft sockets = new SocketDraft();
+    @Nullable Word defaultBackend;
+    final List<UseBackend> useBackends = new ArrayList<>();
+
+    /** The words of {@code use_backend} lines that name a backend outright. */
+    final List<Word> namedBackends = new ArrayList<>();
+
+    /** The first {@code use_backend} line whose condition reads an HTTP request. */
+    @Nullable Word httpRoutingAt;
+
+    final List<Captures.Slot> requestCaptures = new ArrayList<>();
+    final List<Captures.Slot> responseCaptures = new ArrayList<>();
+    Captures.@Nullable Cookie cookieCapture;
+    @Nullable String monitorUri;
+    final List<Condition> monitorFail = new ArrayList<>();
+    @Nullable Word uniqueIdFormat;
+    @Nullable String uniqueIdHeader;
+
+    void shareCertificates() {
+        binds.stream()
+                .filter(bind -> bind.tls.enabled)
+                .forEach(bind -> bind.tls.addCertificates(certificates));
+    }
+
+    /** Lines that repeat an address, each for some threads, become one listener on all of these. */
+    void shareThreads() {
+        Map<List<EndpointSpec>, Set<Integer>> byAddress = new HashMap<>();
+        for (BindDraft bind : binds) {
+            Set<Integer> former = byAddress.put(bind.endpoints, bind.threads);
+            if (former != null && !bind.threads.isEmpty()) {
+                bind.threads.addAll(former);
+            }
+        }
+    }
+
+    /** What a section inherits; bind and use_backend lines are its own. */
+    FrontendDraft copy() {
+        FrontendDraft copy = new FrontendDraft();
+        copy.maxConn = maxConn;
+        copy.rateLimitSessions = rateLimitSessions;
+        copy.backlog = backlog;
+        copy.sockets = sockets.copy();
+        copy.defaultBackend = defaultBackend;
+        copy.monitorUri = monitorUri;
+        copy.uniqueIdFormat = uniqueIdFormat;
+        copy.uniqueIdHeader = uniqueIdHeader;
+        copy.requestCaptures.addAll(requestCaptures);
+        return copy;
+    }
+
+    /** Adds a slot for requests and returns its number: they count in the order of the lines. */
+    int declareCapture(int maxLength) {
+        requestCaptures.add(new Captures.Slot(null, maxLength));
+        return requestCaptures.size() - 1;
+    }
+}

@@ -1,0 +1,128 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** {@code global}: what TLS lines inherit (manual 3.1 "ssl-..."). */
+final class GlobalTlsDirectives {
+
+    void register(Registry<GlobalDraft> registry) {
+        CertificateSearchDraft.register(registry);
+        TlsTuningDraft.register(registry);
+        registry.on(
+                "ssl-server-verify",
+                (line, global) -> {
+                    global.verifyServers =
+                            line.oneOf("verify mode", List.of("none", "required"))
+                                    .equals("required");
+                    line.end();
+                });
+        registry.on(
+                "ssl-watch-files",
+                (line, global) -> {
+                    global.watchesFiles = line.oneOf("state", List.of("on", "off")).equals("on");
+                    line.end();
+                });
+
+        registry.on("ca-base", (line, global) -> global.caBase = line.text("a directory"));
+        registry.on("crt-base", (line, global) -> global.crtBase = line.text("a directory"));
+        registry.on(
+                "ssl-default-bind-ciphers",
+                (line, global) -> global.bindCiphers = line.text("ciphers"));
+        registry.on(
+                "ssl-default-bind-ciphersuites",
+                (line, global) -> global.bindCipherSuites = line.text("cipher suites"));
+        registry.on(
+                "ssl-default-bind-curves",
+                (line, global) -> global.bindCurves = line.text("curves"));
+        registry.on(
+                "ssl-default-server-ciphers",
+                (line, global) -> global.serverCiphers = line.text("ciphers"));
+        registry.on(
+                "ssl-default-server-ciphersuites",
+                (line, global) -> global.serverCipherSuites = line.text("cipher suites"));
+        registry.on(
+                "ssl-default-server-curves",
+                (line, global) -> global.serverCurves = line.text("curves"));
+        registry.on(
+                "ssl-default-bind-options",
+                (line, global) -> {
+                    Bounds bounds =
+                            options(
+                                    line,
+                                    global.bindFlags,
+                                    new Bounds(global.bindMinVersion, global.bindMaxVersion));
+                    global.bindMinVersion = bounds.least;
+                    global.bindMaxVersion = bounds.most;
+                });
+        registry.on(
+                "ssl-default-server-options",
+                (line, global) -> {
+                    Bounds bounds =
+                            options(
+                                    line,
+                                    global.serverFlags,
+                                    new Bounds(global.serverMinVersion, global.serverMaxVersion));
+                    global.serverMinVersion = bounds.least;
+                    global.serverMaxVersion = bounds.most;
+                });
+    }
+
+    private static final class Bounds {
+        @Nullable String least;
+        @Nullable String most;
+
+        Bounds(@Nullable String least, @Nullable String most) {
+            this.least = least;
+            this.most = most;
+        }
+    }
+
+    private static Bounds options(Line line, List<String> flags, Bounds bounds) throws Refusal {
+
+        while (line.hasNext()) {
+            Word word = line.take("an option");
+            String text = word.text();
+            if (text.equals("ssl-min-ver")) {
+                bounds.least = TlsVersions.read(line);
+            } else if (text.equals("ssl-max-ver")) {
+                bounds.most = TlsVersions.read(line);
+            } else if (text.startsWith("force-tlsv1")) {
+                bounds.least = TlsVersions.ofSuffix(text.substring("force-".length()));
+                bounds.most = bounds.least;
+            } else if (text.equals("no-tlsv13")) {
+                bounds.most = "TLSv1.2";
+            } else if (text.startsWith("no-tlsv1")) {
+                bounds.least =
+                        TlsVersions.above(
+                                TlsVersions.ofSuffix(text.substring("no-".length())), bounds.least);
+            } else if (FLAGS.contains(text)) {
+                flags.add(text);
+            } else if (!text.equals("no-sslv3")) {
+                throw line.unknown(word, "TLS option", KNOWN);
+            }
+        }
+        return bounds;
+    }
+
+    private static final List<String> FLAGS =
+            List.of("no-tls-tickets", "prefer-client-ciphers", "strict-sni");
+
+    private static final List<String> KNOWN =
+            List.of(
+                    "ssl-min-ver",
+                    "ssl-max-ver",
+                    "force-tlsv10",
+                    "force-tlsv11",
+                    "force-tlsv12",
+                    "force-tlsv13",
+                    "no-sslv3",
+                    "no-tlsv10",
+                    "no-tlsv11",
+                    "no-tlsv12",
+                    "no-tlsv13",
+                    "no-tls-tickets",
+                    "prefer-client-ciphers");
+}

@@ -1,0 +1,88 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.ArgumentType;
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.config.Word;
+import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who may inherit the rules of a {@code defaults} section: frontends or backends, never both, for a
+ * request would meet the rules twice (manual 4).
+ */
+final class InheritedRules {
+
+    private final Expressions expressions;
+    private final Findings findings;
+    private final IdentityHashMap<ProxyDraft, Section> firstHeirs = new IdentityHashMap<>();
+
+    InheritedRules(Load load) {
+        this.expressions = load.expressions();
+        this.findings = new Findings(load.diagnostics());
+    }
+
+    /** To be called for each section in the order of the file. */
+    void check(Section heir, ProxyDraft defaults) {
+        if (defaults.rules.all().findAny().isEmpty()) {
+            return;
+        }
+        Section first = firstHeirs.putIfAbsent(defaults, heir);
+        if (first == null) {
+            checkTables(defaults);
+            checkServers(defaults);
+        }
+        String obstacle = obstacle(heir, first == null ? heir : first, defaults.rules);
+        if (obstacle != null) {
+            findings.error(
+                    Findings.nameOf(heir),
+                    "'%s' cannot inherit the rules of '%s': %s"
+                            .formatted(heir.label(), defaults.section.label(), obstacle),
+                    "name other defaults with 'from', and write the rules in this section");
+        }
+    }
+
+    private static @Nullable String obstacle(Section heir, Section first, RulesDraft rules) {
+        boolean frontend = heir.kind().hasFrontend();
+        if (frontend == heir.kind().hasBackend()) {
+            return "only a frontend or a backend can";
+        }
+        if (first.kind().hasFrontend() != frontend && first.kind().hasBackend() == frontend) {
+            return "'%s' does, and they serve frontends or backends, not both"
+                    .formatted(first.label());
+        }
+        if (frontend) {
+            return rules.tcpResponseContent.isEmpty() ? null : "'tcp-response' is for backends";
+        }
+        return rules.tcpRequestConnection.isEmpty() && rules.tcpRequestSession.isEmpty()
+                ? null
+                : "'tcp-request connection' and 'tcp-request session' are for frontends";
+    }
+
+    private void checkTables(ProxyDraft defaults) {
+        for (Expressions.TableUse use : expressions.ownTables()) {
+            if (use.proxy() == defaults) {
+                findings.error(
+                        use.at(), "a rule in defaults must name its table", "add: table NAME");
+            }
+        }
+    }
+
+    private void checkServers(ProxyDraft defaults) {
+        for (Expressions.Use use : expressions.uses()) {
+            String name = use.reference().name();
+            if (use.reference().type() == ArgumentType.SERVER
+                    && !name.contains("/")
+                    && defaults.rules.all().anyMatch(rule -> isOnLine(use.at(), rule.position()))) {
+                findings.error(
+                        use.at(),
+                        "a rule in defaults must name the backend of server '%s'".formatted(name),
+                        "write: BACKEND/" + name);
+            }
+        }
+    }
+
+    private static boolean isOnLine(Word word, SourcePosition line) {
+        return word.position().line() == line.line() && word.position().file().equals(line.file());
+    }
+}

@@ -1,0 +1,19 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.base.Diagnostic;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What came of loading a configuration.
+ *
+ * @param config null when there is any error
+ * @param diagnostics everything found, errors and warnings, in file order
+ */
+public record LoadResult(@Nullable ProxyConfig config, List<Diagnostic> diagnostics) {
+
+    public LoadResult {
+        diagnostics = List.copyOf(diagnostics);
+    }
+}

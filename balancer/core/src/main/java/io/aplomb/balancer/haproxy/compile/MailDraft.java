@@ -1,0 +1,85 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.MailAlerts;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What a section being read says about telling people by mail ({@code email-alert}). */
+final class MailDraft {
+
+    /** {@code alert}, when nothing is said (manual 4.2 "email-alert level"). */
+    private static final int DEFAULT_LEVEL = 1;
+
+    /** The first line of the section, its defaults included. */
+    @Nullable Word at;
+
+    @Nullable Word mailers;
+    @Nullable String sender;
+    @Nullable String recipient;
+    @Nullable String hostName;
+    int level = DEFAULT_LEVEL;
+
+    MailDraft copy() {
+        MailDraft copy = new MailDraft();
+        copy.at = at;
+        copy.mailers = mailers;
+        copy.sender = sender;
+        copy.recipient = recipient;
+        copy.hostName = hostName;
+        copy.level = level;
+        return copy;
+    }
+
+    void check(ProxyDraft proxy, Set<String> known, Findings findings) {
+        Word name = mailers;
+        if (name != null && !known.contains(name.text())) {
+            findings.missing(name, "mailers section", name.text(), known);
+        }
+        List<String> missing = new ArrayList<>();
+        if (name == null) {
+            missing.add("email-alert mailers NAME");
+        }
+        if (sender == null) {
+            missing.add("email-alert from ADDRESS");
+        }
+        if (recipient == null) {
+            missing.add("email-alert to ADDRESS");
+        }
+        if (at != null && !missing.isEmpty()) {
+            findings.warning(
+                    at,
+                    "'%s' sends no alerts: it has not all they need"
+                            .formatted(proxy.section.label()),
+                    "add: " + String.join(", ", missing));
+        }
+    }
+
+    /** Null when nobody is to be told. */
+    @Nullable MailAlerts build(Map<String, MailersDraft> sections, String ownHostName) {
+        MailersDraft section = mailers == null ? null : sections.get(mailers.text());
+        if (section == null || sender == null || recipient == null) {
+            return null;
+        }
+        return new MailAlerts(
+                section.mailers,
+                section.timeoutMs,
+                level,
+                sender,
+                recipient,
+                hostName == null ? ownHostName : hostName);
+    }
+
+    /** A {@code mailers} section. */
+    static final class MailersDraft {
+
+        /** When {@code timeout mail} is not given (manual 3.6). */
+        private static final long DEFAULT_TIMEOUT_MS = 10_000;
+
+        final List<MailAlerts.Mailer> mailers = new ArrayList<>();
+        long timeoutMs = DEFAULT_TIMEOUT_MS;
+    }
+}

@@ -1,0 +1,184 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.PeersSection;
+import io.aplomb.balancer.model.PeersSection.Peer;
+import io.aplomb.balancer.model.StickTableSpec;
+import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** {@code peers} sections (manual 3.5). */
+final class PeersReader {
+
+    private final Load load;
+    private final Directives directives;
+    private final BindParameters binds;
+    private final ServerParameters servers;
+    private final Registry<Draft> registry = new Registry<>();
+
+    PeersReader(Load load, Directives directives) {
+        this.load = load;
+        this.directives = directives;
+        this.binds = new BindParameters(load);
+        this.servers = new ServerParameters(load);
+        registry.on("peer", this::peer);
+        registry.on("server", this::peer);
+        registry.on("bind", this::bind);
+        registry.on("default-bind", this::defaultBind);
+        registry.on("default-server", (line, draft) -> servers.read(line, draft.defaultServer));
+        registry.on("enabled", (line, draft) -> draft.disabled = false);
+        registry.on("disabled", (line, draft) -> draft.disabled = true);
+        registry.on("table", this::table);
+        LogLines logs = new LogLines(load);
+        registry.on("log", (line, draft) -> draft.log.addAll(logs.targets(line)));
+    }
+
+    static void registerGlobal(Registry<GlobalDraft> registry) {
+        registry.on(
+                "tune.peers.max-updates-at-once",
+                (line, global) ->
+                        global.peerUpdatesAtOnce = line.integer("a number", 1, Integer.MAX_VALUE));
+    }
+
+    Set<String> keywords() {
+        return registry.keywords();
+    }
+
+    void read(Section section) {
+        Draft draft = new Draft(section, localPeer());
+        // The server line of this machine has no address: it may stand before its bind line.
+        Comparator<Statement> bindsFirst =
+                Comparator.comparing(each -> !each.words().getFirst().text().endsWith("bind"));
+        for (Statement statement : section.statements().stream().sorted(bindsFirst).toList()) {
+            directives.read(section, statement, registry, draft);
+        }
+        boolean twice = load.shared().peers.put(section.name(), draft.build(load.global())) != null;
+        directives.unique(section, twice);
+        if (!draft.disabled && draft.bind == null && !draft.peers.isEmpty()) {
+            load.diagnostics()
+                    .warning(
+                            section.position(),
+                            section.keyword().width(),
+                            "no peer of '%s' is named '%s' as this machine: its tables are not shared"
+                                    .formatted(section.label(), draft.localPeer),
+                            "name one so, or say 'localpeer NAME' in global or -L NAME");
+        }
+    }
+
+    private String localPeer() {
+        String named = load.global().localPeer;
+        return named == null || load.options().peerGiven() ? load.options().localPeer() : named;
+    }
+
+    private void bind(Line line, Draft draft) throws Refusal {
+        Word address = line.take("an address such as :10000");
+        EndpointSpec endpoint =
+                Addresses.listening(line, address, load.global().unixBindPrefix).getFirst();
+        BindDraft bind = draft.listening(address, load.global());
+        binds.parameters(line, bind);
+        listen(draft, bind, endpoint);
+    }
+
+    private void listen(Draft draft, BindDraft bind, EndpointSpec endpoint) {
+        draft.bind = bind.build(endpoint, 1, load.global());
+    }
+
+    private void defaultBind(Line line, Draft draft) throws Refusal {
+        binds.parameters(line, draft.listening(line.keyword(), load.global()));
+    }
+
+    private void peer(Line line, Draft draft) throws Refusal {
+        Word name = line.take("a name");
+        if (draft.peers.stream().anyMatch(peer -> peer.name().equals(name.text()))) {
+            throw line.error(name, "peer '%s' is there twice".formatted(name.text()));
+        }
+        boolean local = name.text().equals(draft.localPeer);
+        Bind own = draft.bind;
+        if (!local && own != null && !line.hasNext()) {
+            // Meant for the machine of that name; that this one is no peer is said at the end.
+            return;
+        }
+        EndpointSpec endpoint;
+        if (local && own != null && !line.hasNext()) {
+            endpoint = own.endpoint();
+        } else {
+            Word address = line.take("an address");
+            endpoint = local ? Addresses.peer(line, address) : remote(line, address);
+            if (local && own == null) {
+                listen(draft, draft.listening(address, load.global()), endpoint);
+            }
+        }
+        ServerDraft server = draft.defaultServer.copy();
+        servers.read(line, server);
+        TlsClient tls = server.tls.enabled ? server.tls.build(load.global().tls()) : null;
+        draft.peers.add(new Peer(name.text(), endpoint, tls, name.position()));
+    }
+
+    private static EndpointSpec remote(Line line, Word address) throws Refusal {
+        EndpointSpec endpoint = Addresses.plain(line, address);
+        if (!ServerCheckup.hasFixedPort(endpoint)) {
+            line.advice(
+                    address,
+                    "a peer without a port cannot be called; it can only call this one",
+                    "write: ADDRESS:PORT");
+        }
+        return endpoint;
+    }
+
+    private void table(Line line, Draft draft) throws Refusal {
+        Word name = line.take("a name");
+        String full = draft.section.name() + "/" + name.text();
+        StickTableSpec table = directives.stick().peersTable(line, full, draft.section.name());
+        load.shared().peerTables.add(full);
+        draft.tables.add(table);
+    }
+
+    /** A {@code peers} section being read. */
+    private static final class Draft {
+        private final Section section;
+        private final String localPeer;
+        private final List<Peer> peers = new ArrayList<>();
+        private final List<StickTableSpec> tables = new ArrayList<>();
+        private final List<LogTarget> log = new ArrayList<>();
+        private final ServerDraft defaultServer = new ServerDraft();
+        private @Nullable BindDraft listening;
+        private @Nullable Bind bind;
+        private boolean disabled;
+
+        Draft(Section section, String localPeer) {
+            this.section = section;
+            this.localPeer = localPeer;
+        }
+
+        /** The one way in, with what {@code default-bind} said of it. */
+        BindDraft listening(Word at, GlobalDraft global) {
+            if (listening == null) {
+                listening = new BindDraft(at, List.of(), global);
+            }
+            return listening;
+        }
+
+        PeersSection build(GlobalDraft global) {
+            boolean together =
+                    !disabled && peers.stream().anyMatch(peer -> peer.name().equals(localPeer));
+            return new PeersSection(
+                    section.name(),
+                    localPeer,
+                    together ? bind : null,
+                    together ? peers : List.of(),
+                    tables,
+                    log,
+                    global.peerUpdatesAtOnce);
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.HealthCheck;
+
+/** Checks by a program of the administrator's own (manual 4.2 "option external-check"). */
+final class ProgramCheckDirectives {
+
+    private ProgramCheckDirectives() {}
+
+    static void register(Registry<ProxyDraft> registry) {
+        registry.onInvertible(
+                "option external-check",
+                (line, proxy) -> {
+                    line.end();
+                    CheckDraft check = proxy.backend.check;
+                    check.kind =
+                            line.isModified() ? HealthCheck.Kind.CONNECT : HealthCheck.Kind.PROGRAM;
+                    check.protocolSteps = null;
+                });
+        registry.on(
+                "external-check command",
+                (line, proxy) ->
+                        proxy.backend.check.command = GlobalDirectives.only(line, "a program"));
+        registry.on(
+                "external-check path",
+                (line, proxy) ->
+                        proxy.backend.check.commandPath =
+                                GlobalDirectives.only(line, "directories such as /usr/bin:/bin"));
+    }
+
+    /** Whether the program may run, and is there at all. */
+    static void check(ProxyDraft proxy, GlobalDraft global, Findings findings) {
+        if (proxy.backend.check.kind != HealthCheck.Kind.PROGRAM) {
+            return;
+        }
+        if (!global.externalCheck) {
+            findings.error(
+                    Findings.nameOf(proxy.section),
+                    "'%s' is checked by a program, which 'global' does not allow"
+                            .formatted(proxy.section.label()),
+                    "add to global: external-check");
+        }
+        if (proxy.backend.check.command == null) {
+            findings.error(
+                    Findings.nameOf(proxy.section),
+                    "'%s' is checked by a program, but by which?".formatted(proxy.section.label()),
+                    "add: external-check command PROGRAM");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.model.Program;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** {@code program} sections (manual 3.7). */
+final class ProgramReader {
+    private final Load load;
+    private final Directives directives;
+    private final Registry<Draft> registry = new Registry<>();
+
+    private static final class Draft {
+        private List<String> command = List.of();
+        private @Nullable String user;
+        private @Nullable String group;
+        private boolean startsOnReload = true;
+    }
+
+    ProgramReader(Load load, Directives directives) {
+        this.load = load;
+        this.directives = directives;
+        registry.on(
+                "command",
+                (line, draft) -> draft.command = line.rest().stream().map(Word::text).toList());
+        registry.on("user", (line, draft) -> draft.user = account(line, load.global().user));
+        registry.on("group", (line, draft) -> draft.group = account(line, load.global().group));
+        registry.onInvertible(
+                "option start-on-reload",
+                (line, draft) -> draft.startsOnReload = !line.isModified());
+    }
+
+    Set<String> keywords() {
+        return registry.keywords();
+    }
+
+    void read(Section section) {
+        Draft draft = new Draft();
+        section.statements().forEach(line -> directives.read(section, line, registry, draft));
+        if (draft.command.isEmpty()) {
+            new Findings(load.diagnostics())
+                    .error(
+                            Findings.nameOf(section),
+                            "'%s' has no command".formatted(section.label()),
+                            "add: command PROGRAM ARGUMENTS");
+        }
+        Program program =
+                new Program(
+                        section.name(),
+                        draft.command,
+                        draft.user,
+                        draft.group,
+                        draft.startsOnReload);
+        directives.unique(
+                section, load.global().lifecycle.programs.put(section.name(), program) != null);
+    }
+
+    /** Null for the proxy's own. There is no master process that would have stayed root. */
+    private @Nullable String account(Line line, @Nullable String own) throws Refusal {
+        Word name = line.take("a name");
+        if (name.text().equals(own)) {
+            return null;
+        }
+        GlobalDraft global = load.global();
+        if (global.uid > 0 || (global.user != null && !global.user.equals("root"))) {
+            throw line.error(
+                    name,
+                    "a proxy that gives up root cannot run a program as '%s'"
+                            .formatted(name.text()),
+                    "leave this line out, or give the program a service unit");
+        }
+        return name.text();
+    }
+}

@@ -1,0 +1,126 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.Resilience;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+
+/** {@code option outlier-ejection}, {@code option circuit-breaker}, {@code option retry-budget}. */
+final class ResilienceDirectives {
+    private static final int MAX_COUNT = 1_000_000;
+
+    private ResilienceDirectives() {}
+
+    static void register(Registry<ProxyDraft> registry) {
+        registry.onInvertible(
+                "option outlier-ejection",
+                (line, proxy) -> proxy.backend.ejection = isOff(line) ? null : ejection(line));
+        registry.onInvertible(
+                "option circuit-breaker",
+                (line, proxy) -> proxy.backend.breaker = isOff(line) ? null : breaker(line));
+        registry.onInvertible(
+                "option retry-budget",
+                (line, proxy) -> proxy.backend.budget = isOff(line) ? null : budget(line));
+    }
+
+    private static boolean isOff(Line line) throws Refusal {
+        if (line.isModified()) {
+            line.end();
+        }
+        return line.isModified();
+    }
+
+    private static Resilience.Ejection ejection(Line line) throws Refusal {
+        Resilience.Ejection usual = Resilience.Ejection.DEFAULT;
+        int errors = usual.errors();
+        long timeMs = usual.timeMs();
+        long maxTimeMs = 0;
+        int share = usual.maxSharePercent();
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            switch (word.text()) {
+                case "errors" -> errors = line.integer("a number of failures", 1, MAX_COUNT);
+                case "time" -> timeMs = positiveTimeMs(line);
+                case "max-time" -> maxTimeMs = positiveTimeMs(line);
+                case "max-share" -> share = percent(line);
+                default ->
+                        throw line.unknown(
+                                word,
+                                "parameter",
+                                List.of("errors", "time", "max-time", "max-share"));
+            }
+        }
+        if (maxTimeMs == 0) {
+            maxTimeMs = Math.max(timeMs, usual.maxTimeMs());
+        } else if (maxTimeMs < timeMs) {
+            throw line.error(
+                    line.last(),
+                    "'max-time' is shorter than 'time' (%d ms)".formatted(timeMs),
+                    "lower 'time' or raise 'max-time'");
+        }
+        return new Resilience.Ejection(errors, timeMs, maxTimeMs, share);
+    }
+
+    private static Resilience.Breaker breaker(Line line) throws Refusal {
+        Resilience.Breaker usual = Resilience.Breaker.DEFAULT;
+        int failures = usual.failuresPercent();
+        int requests = usual.minRequests();
+        long windowMs = usual.windowMs();
+        long openMs = usual.openMs();
+        int probes = usual.probes();
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            switch (word.text()) {
+                case "failures" -> failures = percent(line);
+                case "min-requests" ->
+                        requests = line.integer("a number of requests", 1, MAX_COUNT);
+                case "window" -> windowMs = positiveTimeMs(line);
+                case "open" -> openMs = positiveTimeMs(line);
+                case "probes" -> probes = line.integer("a number of requests", 1, MAX_COUNT);
+                default ->
+                        throw line.unknown(
+                                word,
+                                "parameter",
+                                List.of("failures", "min-requests", "window", "open", "probes"));
+            }
+        }
+        return new Resilience.Breaker(failures, requests, windowMs, openMs, probes);
+    }
+
+    private static Resilience.Budget budget(Line line) throws Refusal {
+        Resilience.Budget usual = Resilience.Budget.DEFAULT;
+        int share = usual.sharePercent();
+        int retries = usual.minRetries();
+        long windowMs = usual.windowMs();
+        while (line.hasNext()) {
+            Word word = line.take("a parameter");
+            switch (word.text()) {
+                case "share" -> share = percent(line);
+                case "min-retries" -> retries = line.integer("a number of retries", 0, MAX_COUNT);
+                case "window" -> windowMs = positiveTimeMs(line);
+                default ->
+                        throw line.unknown(
+                                word, "parameter", List.of("share", "min-retries", "window"));
+            }
+        }
+        return new Resilience.Budget(share, retries, windowMs);
+    }
+
+    /** The next word as a time above zero. */
+    static long positiveTimeMs(Line line) throws Refusal {
+        long timeMs = line.timeMs("a time such as 10s");
+        if (timeMs == 0) {
+            throw line.error(line.last(), "this time cannot be zero", "write such as 10s");
+        }
+        return timeMs;
+    }
+
+    private static int percent(Line line) throws Refusal {
+        Word word = line.take("a percentage such as 50%");
+        if (!word.text().matches("(100|[1-9][0-9]?)%")) {
+            throw line.error(
+                    word, "'%s' is not a percentage".formatted(word.text()), "expected 1% to 100%");
+        }
+        return Integer.parseInt(word.text().replace("%", ""));
+    }
+}

@@ -1,0 +1,31 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.pattern.SampleResources;
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.base.Bytes;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Pattern files and maps, from where all files of a configuration come. */
+record ResolverResources(FileResolver files) implements SampleResources {
+
+    /** HAProxy reads a line up to its first CR or NUL. */
+    private static final String IGNORED_REST = "[\\r\\x00][^\\n]*";
+
+    @Override
+    public @Nullable List<String> lines(String path) {
+        if (path.startsWith("virt@")) {
+            return List.of(); // a map without a file, filled while it runs (since 3.1)
+        }
+        return switch (files.read(path)) {
+            case FileResolver.Content.Octets(Bytes bytes) ->
+                    Octets.text(bytes.toArray()).replaceAll(IGNORED_REST, "").lines().toList();
+            case FileResolver.Content.Unreadable _ -> null;
+        };
+    }
+
+    @Override
+    public @Nullable String address(String host) {
+        return files.address(host);
+    }
+}

@@ -1,0 +1,129 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.balancer.model.ServerCheck;
+import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The check parameters of a {@code server} line being read; HAProxy 2.6's defaults at first. */
+final class ServerCheckDraft {
+
+    boolean enabled;
+    @Nullable EndpointSpec address;
+    @Nullable Word addressAt;
+    int port;
+    @Nullable Word portAt;
+    long interMs = 2_000;
+    long fastInterMs;
+    long downInterMs;
+    int rise = 2;
+    int fall = 3;
+
+    /** Null: as the traffic, when the check goes to the same place. */
+    @Nullable Boolean overTls;
+
+    @Nullable String sni;
+    boolean sendProxy;
+
+    /** Null: as the traffic. */
+    Server.@Nullable Protocol protocol;
+
+    List<String> alpn = List.of();
+
+    @Nullable Word protocolAt;
+
+    ServerCheck.Observe observe = ServerCheck.Observe.NONE;
+    ServerCheck.OnError onError = ServerCheck.OnError.FAIL_CHECK;
+    int errorLimit = 10;
+    boolean shutdownSessionsOnDown;
+    boolean shutdownBackupSessionsOnUp;
+    boolean agentEnabled;
+    @Nullable EndpointSpec agentAddress;
+    int agentPort;
+    long agentInterMs = 2_000;
+    @Nullable String agentSend;
+    ServerCheck.Start start = ServerCheck.Start.UP;
+
+    /** 0 for no limit. */
+    int maxFails;
+
+    long failTimeoutMs = 10_000;
+
+    ServerCheckDraft copy() {
+        ServerCheckDraft copy = new ServerCheckDraft();
+        copy.enabled = enabled;
+        copy.address = address;
+        copy.port = port;
+        copy.addressAt = addressAt;
+        copy.portAt = portAt;
+        copy.interMs = interMs;
+        copy.fastInterMs = fastInterMs;
+        copy.downInterMs = downInterMs;
+        copy.rise = rise;
+        copy.fall = fall;
+        copy.overTls = overTls;
+        copy.sni = sni;
+        copy.sendProxy = sendProxy;
+        copy.protocol = protocol;
+        copy.alpn = alpn;
+        copy.protocolAt = protocolAt;
+        copy.observe = observe;
+        copy.onError = onError;
+        copy.errorLimit = errorLimit;
+        copy.shutdownSessionsOnDown = shutdownSessionsOnDown;
+        copy.shutdownBackupSessionsOnUp = shutdownBackupSessionsOnUp;
+        copy.agentEnabled = agentEnabled;
+        copy.agentAddress = agentAddress;
+        copy.agentPort = agentPort;
+        copy.agentInterMs = agentInterMs;
+        copy.agentSend = agentSend;
+        copy.start = start;
+        copy.maxFails = maxFails;
+        copy.failTimeoutMs = failTimeoutMs;
+        return copy;
+    }
+
+    /**
+     * @param own settings of TLS that only checks use
+     * @param proxied whether the place that is checked gets a PROXY header with the traffic
+     * @param traffic what the traffic speaks
+     */
+    ServerCheck build(
+            boolean tls, @Nullable TlsClient own, boolean proxied, Server.Protocol traffic) {
+        return new ServerCheck(
+                enabled,
+                address,
+                port,
+                interMs,
+                fastInterMs,
+                downInterMs,
+                rise,
+                fall,
+                tls,
+                own,
+                sni,
+                sendProxy || proxied,
+                protocol == null && traffic != Server.Protocol.HTTP_1 ? traffic : protocol,
+                alpn,
+                observe,
+                onError,
+                errorLimit,
+                shutdownSessionsOnDown,
+                shutdownBackupSessionsOnUp,
+                agentEnabled ? agent() : null,
+                start,
+                maxFails > 0 ? new ServerCheck.FailureLimit(maxFails, failTimeoutMs) : null);
+    }
+
+    /** Where nothing else is said the agent is at {@code addr} and {@code port} (manual 5.2). */
+    ServerCheck.Agent agent() {
+        return new ServerCheck.Agent(
+                agentAddress == null ? address : agentAddress,
+                agentPort == 0 ? port : agentPort,
+                agentInterMs,
+                agentSend);
+    }
+}

@@ -1,0 +1,190 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.SampleExpression;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.GlobalSettings.TlsDefaults;
+import io.aplomb.balancer.model.SendProxy;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.balancer.model.ServerName;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A {@code server} or {@code default-server} line being read; HAProxy 2.6's defaults at first. */
+final class ServerDraft {
+
+    String name = "";
+
+    /** The word of the line that names the server; of {@code default-server} never asked for. */
+    @Nullable Word nameAt;
+
+    SourcePosition position = SourcePosition.ofFile("");
+    EndpointSpec endpoint = new EndpointSpec.Inet(null, 0);
+    @Nullable Word addressAt;
+    boolean usesClientPort;
+    int portOffset;
+
+    int id;
+    boolean idForced;
+    int weight = 1;
+    boolean backup;
+    boolean disabled;
+    int maxConn;
+    int minConn;
+    int maxQueue;
+    int maxReuse = -1;
+    int poolMaxConn = -1;
+    int poolLowConn;
+    long poolPurgeDelayMs = 5_000;
+    long slowStartMs;
+    @Nullable String cookie;
+    @Nullable String redirectPrefix;
+    @Nullable String track;
+    @Nullable Word trackAt;
+    final SendProxyDraft sendProxy;
+    boolean staysOutOfTables;
+    boolean saysNoTls;
+
+    /** Whether checks take TLS and the PROXY header from the traffic: not after "add server". */
+    boolean checkedLikeTraffic = true;
+
+    Server.HashKey hashKey = Server.HashKey.ID;
+    @Nullable SampleExpression poolName;
+
+    /** Null for {@code ws auto}. */
+    Server.@Nullable Protocol webSocket;
+
+    Server.Protocol protocol = Server.Protocol.HTTP_1;
+
+    /** The word that chose FastCGI. */
+    @Nullable Word fastCgiAt;
+
+    ConnectDraft connect = new ConnectDraft();
+    final NamingDraft naming;
+    final TlsClientDraft tls;
+    final ServerCheckDraft check;
+
+    ServerDraft() {
+        sendProxy = new SendProxyDraft();
+        naming = new NamingDraft();
+        tls = new TlsClientDraft();
+        check = new ServerCheckDraft();
+    }
+
+    private ServerDraft(ServerDraft defaults) {
+        naming = defaults.naming.copy();
+        tls = defaults.tls.copy();
+        check = defaults.check.copy();
+        saysNoTls = defaults.saysNoTls;
+        checkedLikeTraffic = defaults.checkedLikeTraffic;
+        id = defaults.id;
+        weight = defaults.weight;
+        backup = defaults.backup;
+        disabled = defaults.disabled;
+        maxConn = defaults.maxConn;
+        minConn = defaults.minConn;
+        maxQueue = defaults.maxQueue;
+        maxReuse = defaults.maxReuse;
+        poolMaxConn = defaults.poolMaxConn;
+        poolLowConn = defaults.poolLowConn;
+        poolPurgeDelayMs = defaults.poolPurgeDelayMs;
+        slowStartMs = defaults.slowStartMs;
+        cookie = defaults.cookie;
+        redirectPrefix = defaults.redirectPrefix;
+        track = defaults.track;
+        trackAt = defaults.trackAt;
+        sendProxy = defaults.sendProxy.copy();
+        staysOutOfTables = defaults.staysOutOfTables;
+        hashKey = defaults.hashKey;
+        poolName = defaults.poolName;
+        webSocket = defaults.webSocket;
+        protocol = defaults.protocol;
+        fastCgiAt = defaults.fastCgiAt;
+        connect = defaults.connect.copy();
+    }
+
+    /** A further server with the same parameters; name and address are its own. */
+    ServerDraft copy() {
+        return new ServerDraft(this);
+    }
+
+    Server build(BackendContext backend) {
+        boolean likeTraffic = checkedLikeTraffic && check.address == null && check.port == 0;
+        boolean overTls = check.overTls == null ? tls.enabled && likeTraffic : check.overTls;
+        // A "connect ssl" step uses the files of the line too.
+        boolean checksMayUseTls =
+                check.enabled
+                        && (overTls
+                                || tls.caFile != null
+                                || (backend.section().check.connectsWithTls()
+                                        && !tls.verifies(backend.tls())));
+        boolean proxied = sendProxy.build().version() != SendProxy.Version.NONE;
+        return new Server(
+                id,
+                idForced,
+                name,
+                endpoint,
+                position,
+                usesClientPort && !isService(),
+                portOffset,
+                weight,
+                backup,
+                disabled,
+                // Manual 5.2 "minconn": alone, or above maxconn, it is the limit.
+                Math.max(maxConn, minConn),
+                minConn,
+                maxQueue,
+                maxReuse,
+                poolMaxConn,
+                poolLowConn,
+                poolPurgeDelayMs,
+                slowStartMs,
+                cookie,
+                redirectPrefix,
+                track,
+                tls.enabled ? tls.build(backend.tls()) : null,
+                saysNoTls && !tls.enabled,
+                check.build(
+                        overTls,
+                        !tls.enabled && checksMayUseTls ? tls.build(backend.tls()) : null,
+                        proxied && likeTraffic,
+                        protocol),
+                sendProxy.build(),
+                protocol,
+                connect.build(backend.section(), backend.kernel()),
+                naming(),
+                staysOutOfTables,
+                hashKey,
+                poolName,
+                webSocket());
+    }
+
+    private @Nullable ServerName naming() {
+        if (endpoint instanceof EndpointSpec.Host(String host, int _)) {
+            return naming.build(host);
+        }
+        // "set server fqdn" may give it a name.
+        return naming.resolvers != null && endpoint instanceof EndpointSpec.Inet
+                ? naming.build("")
+                : null;
+    }
+
+    /** Where TLS could agree on either, HTTP/1.1 is taken: few servers know RFC 8441. */
+    private Server.@Nullable Protocol webSocket() {
+        boolean either =
+                tls.enabled
+                        && protocol == Server.Protocol.HTTP_1
+                        && tls.alpn.containsAll(List.of("h2", "http/1.1"));
+        return webSocket == null && either ? Server.Protocol.HTTP_1 : webSocket;
+    }
+
+    /** Whether SRV records say where it is. */
+    boolean isService() {
+        return endpoint instanceof EndpointSpec.Host(String host, int _)
+                && ServerName.isService(host);
+    }
+
+    /** What a server takes from its surroundings. */
+    record BackendContext(TlsDefaults tls, KernelDraft kernel, BackendDraft section) {}
+}

@@ -1,0 +1,118 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.UsePoint;
+import java.util.List;
+
+/** The TLS parameters of a {@code server} line (manual 5.2). */
+final class ServerTlsParameters {
+
+    private final Load load;
+
+    ServerTlsParameters(Load load) {
+        this.load = load;
+    }
+
+    void register(Registry<ServerDraft> registry) {
+        registry.on(
+                "ssl",
+                (line, server) -> {
+                    server.tls.enabled = true;
+                    server.tls.prepared = true;
+                });
+        registry.on(
+                "no-ssl",
+                (line, server) -> {
+                    server.tls.enabled = false;
+                    server.saysNoTls = true;
+                });
+        registry.on(
+                "verify",
+                (line, server) ->
+                        server.tls.verify =
+                                line.oneOf("verify mode", List.of("none", "required"))
+                                        .equals("required"));
+        registry.on("verifyhost", (line, server) -> server.tls.verifyHost = line.text("a name"));
+        registry.on(
+                "verify-depth",
+                (line, server) ->
+                        server.tls.maxDepth = line.integer("a depth", 0, Integer.MAX_VALUE));
+        registry.on("no-verifyhost", (line, server) -> server.tls.verifyHost = null);
+        registry.on(
+                "sni",
+                (line, server) ->
+                        server.tls.sni =
+                                load.expressions().expression(line, UsePoint.SERVER_CHOICE));
+        // Of a connection without HTTP there is no Host field, and nothing is sent.
+        registry.on(
+                "sni-auto",
+                (line, server) ->
+                        server.tls.automaticSni =
+                                load.expressions()
+                                        .expression(
+                                                line.last(),
+                                                "req.hdr(host),host_only",
+                                                UsePoint.SERVER_CHOICE));
+        registry.on("no-sni-auto", (line, server) -> server.tls.automaticSni = null);
+        registry.on("alpn", (line, server) -> server.tls.alpn = TlsVersions.protocols(line));
+        registry.on("ciphers", (line, server) -> server.tls.ciphers = line.text("ciphers"));
+        registry.on(
+                "ciphersuites",
+                (line, server) -> server.tls.cipherSuites = line.text("cipher suites"));
+        registry.on("npn", (line, server) -> server.tls.npn = TlsVersions.protocols(line));
+        registry.on("curves", (line, server) -> server.tls.curves = line.text("curves"));
+        registry.on("no-tls-tickets", (line, server) -> server.tls.noTickets = true);
+        registry.on("tls-tickets", (line, server) -> server.tls.noTickets = false);
+        registry.on("no-ssl-reuse", (line, server) -> server.tls.noReuse = true);
+        registry.on("ssl-reuse", (line, server) -> server.tls.noReuse = false);
+        files(registry);
+        versions(registry);
+    }
+
+    private void files(Registry<ServerDraft> registry) {
+        registry.on(
+                "ca-file",
+                (line, server) ->
+                        server.tls.caFile = load.paths().authorities(line, load.global().caBase));
+        registry.on(
+                "crl-file",
+                (line, server) ->
+                        server.tls.crlFile =
+                                load.paths().file(line, load.global().caBase, "a revocation list"));
+        registry.on(
+                "crt",
+                (line, server) ->
+                        server.tls.certificate =
+                                load.paths().file(line, load.global().crtBase, "a certificate"));
+    }
+
+    private void versions(Registry<ServerDraft> registry) {
+        registry.on(
+                "ssl-min-ver", (line, server) -> server.tls.minVersion = TlsVersions.read(line));
+        registry.on(
+                "ssl-max-ver", (line, server) -> server.tls.maxVersion = TlsVersions.read(line));
+        registry.on("no-sslv3", (line, server) -> {});
+        for (String suffix : new String[] {"tlsv10", "tlsv11", "tlsv12", "tlsv13"}) {
+            String version = TlsVersions.ofSuffix(suffix);
+            registry.on(
+                    "force-" + suffix,
+                    (line, server) -> {
+                        server.tls.minVersion = version;
+                        server.tls.maxVersion = version;
+                    });
+            registry.on("no-" + suffix, (line, server) -> exclude(server.tls, version));
+        }
+    }
+
+    private void exclude(TlsClientDraft tls, String version) {
+        if (version.equals("TLSv1.3")) {
+            tls.maxVersion = "TLSv1.2";
+        } else {
+            tls.minVersion =
+                    TlsVersions.above(
+                            version,
+                            tls.minVersion == null
+                                    ? load.global().serverMinVersion
+                                    : tls.minVersion);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.haproxy.syntax.ConfigTree;
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.haproxy.syntax.Statement;
+import io.aplomb.balancer.model.ErrorReplies.ErrorReply;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Reads the sections that proxies refer to by name: peers and http-errors (manual 3.5, 3.8). */
+final class SharedSectionReader {
+
+    private final Load load;
+    private final Directives directives;
+    private final PeersReader peers;
+    private final Registry<Map<Integer, ErrorReply>> httpErrors = new Registry<>();
+
+    SharedSectionReader(Load load, Directives directives) {
+        this.load = load;
+        this.directives = directives;
+        this.peers = new PeersReader(load, directives);
+        httpErrors.on("errorfile", directives.errors()::file);
+    }
+
+    Set<String> peersKeywords() {
+        return peers.keywords();
+    }
+
+    Set<String> httpErrorsKeywords() {
+        return httpErrors.keywords();
+    }
+
+    void read(ConfigTree tree) {
+        UserListReader userLists = new UserListReader(load, directives);
+        tree.of(SectionKind.USERLIST).forEach(userLists::read);
+        ResolversReader resolvers = new ResolversReader(load, directives);
+        tree.of(SectionKind.RESOLVERS).forEach(resolvers::read);
+        FastCgiReader applications = new FastCgiReader(load, directives);
+        tree.of(SectionKind.FCGI_APP).forEach(applications::read);
+        MailDirectives mail = new MailDirectives(load, directives);
+        tree.of(SectionKind.MAILERS).forEach(mail::read);
+        AcmeReader acme = new AcmeReader(load, directives);
+        tree.of(SectionKind.ACME).forEach(acme::read);
+        CertificateStoreReader stores = new CertificateStoreReader(load);
+        tree.of(SectionKind.CRT_STORE).forEach(store -> stores.read(store, directives));
+        tree.of(SectionKind.PROGRAM).forEach(new ProgramReader(load, directives)::read);
+        tree.of(SectionKind.CACHE).forEach(new CacheReader(load, directives)::read);
+        tree.of(SectionKind.PEERS).forEach(peers::read);
+        new LogSectionReader(load, directives).read(tree);
+        tree.of(SectionKind.HTTP_ERRORS).forEach(this::readErrors);
+    }
+
+    private void readErrors(Section section) {
+        Map<Integer, ErrorReply> errors = new TreeMap<>();
+        for (Statement statement : section.statements()) {
+            directives.read(section, statement, httpErrors, errors);
+        }
+        directives.unique(section, load.shared().httpErrors.put(section.name(), errors) != null);
+    }
+}

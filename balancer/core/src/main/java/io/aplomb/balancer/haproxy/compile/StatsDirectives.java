@@ -1,0 +1,98 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.UsePoint;
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.model.StatsPage;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+
+/** {@code stats ...} lines of a proxy (manual 4.2 "stats"). */
+final class StatsDirectives {
+
+    private static final int MAX_CREDENTIALS = 1_000;
+
+    private final Load load;
+
+    StatsDirectives(Load load) {
+        this.load = load;
+    }
+
+    void register(Registry<ProxyDraft> registry) {
+        turnsOn(registry, "enable", (line, stats) -> {});
+        turnsOn(registry, "uri", (line, stats) -> stats.uri = line.text("a URI prefix"));
+        turnsOn(registry, "realm", (line, stats) -> stats.realm = line.text("a realm"));
+        turnsOn(
+                registry,
+                "refresh",
+                (line, stats) -> stats.refreshSeconds = line.timeInSecondsMs("a time") / 1_000);
+        turnsOn(registry, "auth", StatsDirectives::auth);
+        turnsOn(registry, "scope", (line, stats) -> stats.scopes.add(line.text("a proxy's name")));
+        turnsOn(registry, "hide-version", (line, stats) -> stats.hideVersion = true);
+        turnsOn(registry, "show-legends", (line, stats) -> stats.showLegends = true);
+        turnsOn(registry, "show-modules", (line, stats) -> stats.showModules = true);
+        turnsOn(
+                registry,
+                "show-node",
+                (line, stats) ->
+                        stats.showNode = line.hasNext() ? line.text("a name") : nodeName());
+        turnsOn(
+                registry,
+                "show-desc",
+                (line, stats) ->
+                        stats.showDescription =
+                                line.hasNext()
+                                        ? Octets.decodeUtf8(line.restText("a text"))
+                                        : description());
+        registry.on("stats admin", this::admin);
+    }
+
+    private void turnsOn(Registry<ProxyDraft> registry, String word, Handler<StatsDraft> handler) {
+        registry.on(
+                "stats " + word,
+                (line, proxy) -> {
+                    handler.read(line, proxy.ownStats());
+                    line.ignoreRest();
+                    proxy.ownStats().turnOn(line.keyword());
+                });
+    }
+
+    private void admin(Line line, ProxyDraft proxy) throws Refusal {
+        Condition condition = load.expressions().optionalCondition(line, proxy, UsePoint.REQUEST);
+        if (condition == null) {
+            throw line.missing("'if' or 'unless' with a condition");
+        }
+        proxy.ownStats().adminWhen.add(new StatsPage.AdminRule(condition));
+        proxy.ownStats().adminAt = line.keyword();
+        proxy.ownStats().turnOn(line.keyword());
+    }
+
+    private static void auth(Line line, StatsDraft stats) throws Refusal {
+        Word word = line.take("USER:PASSWORD");
+        // Unlike HAProxy: half a password, or the ":" of two unset variables, protects nothing.
+        line.end();
+        int colon = word.text().indexOf(':');
+        if (colon <= 0 || stats.users.size() >= MAX_CREDENTIALS) {
+            throw line.error(word, "expected USER:PASSWORD");
+        }
+        String user = word.text().substring(0, colon);
+        String password = word.text().substring(colon + 1);
+        stats.users.add(new StatsPage.Credentials(user, password));
+        if (password.equalsIgnoreCase(user) || password.length() < 4) {
+            line.warning(
+                    word,
+                    "the password of '%s' is easy to guess".formatted(user),
+                    "choose a long random password");
+        }
+    }
+
+    private String nodeName() {
+        String node = load.global().node;
+        return node == null ? load.options().hostName() : node;
+    }
+
+    private String description() {
+        String description = load.global().description;
+        return description == null ? "" : description;
+    }
+}

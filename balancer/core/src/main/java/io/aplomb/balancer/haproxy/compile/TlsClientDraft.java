@@ -1,0 +1,91 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.SampleExpression;
+import io.aplomb.balancer.model.GlobalSettings.TlsDefaults;
+import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.balancer.model.TlsServer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The TLS parameters of a {@code server} line being read. */
+final class TlsClientDraft {
+
+    boolean enabled;
+
+    /** Whether {@code ssl} was said, if only before a {@code no-ssl}. */
+    boolean prepared;
+
+    /** Null: as {@code ssl-server-verify} says. */
+    @Nullable Boolean verify;
+
+    @Nullable String caFile;
+    @Nullable String crlFile;
+    @Nullable String verifyHost;
+    @Nullable String certificate;
+    @Nullable SampleExpression sni;
+
+    /** {@code sni-auto}: what is sent without {@code sni}. */
+    @Nullable SampleExpression automaticSni;
+
+    List<String> alpn = List.of();
+    @Nullable String ciphers;
+    @Nullable String cipherSuites;
+    List<String> npn = List.of();
+    @Nullable String curves;
+    @Nullable String minVersion;
+    @Nullable String maxVersion;
+    boolean noReuse;
+    int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
+
+    /** Null: as {@code ssl-default-server-options} says. */
+    @Nullable Boolean noTickets;
+
+    TlsClientDraft copy() {
+        TlsClientDraft copy = new TlsClientDraft();
+        copy.enabled = enabled;
+        copy.prepared = prepared;
+        copy.verify = verify;
+        copy.caFile = caFile;
+        copy.crlFile = crlFile;
+        copy.verifyHost = verifyHost;
+        copy.certificate = certificate;
+        copy.sni = sni;
+        copy.automaticSni = automaticSni;
+        copy.alpn = alpn;
+        copy.ciphers = ciphers;
+        copy.cipherSuites = cipherSuites;
+        copy.npn = npn;
+        copy.curves = curves;
+        copy.noTickets = noTickets;
+        copy.minVersion = minVersion;
+        copy.maxVersion = maxVersion;
+        copy.noReuse = noReuse;
+        copy.maxDepth = maxDepth;
+        return copy;
+    }
+
+    boolean verifies(TlsDefaults defaults) {
+        return verify == null ? defaults.verifyServers() : verify;
+    }
+
+    /** The settings even when {@code ssl} is not given: a check may speak TLS alone. */
+    TlsClient build(TlsDefaults defaults) {
+        return new TlsClient(
+                verifies(defaults),
+                caFile,
+                crlFile,
+                verifyHost,
+                certificate,
+                sni == null ? automaticSni : sni,
+                alpn,
+                npn,
+                ciphers == null ? defaults.serverCiphers() : ciphers,
+                cipherSuites == null ? defaults.serverCipherSuites() : cipherSuites,
+                curves == null ? defaults.serverCurves() : curves,
+                minVersion == null ? defaults.serverMinVersion() : minVersion,
+                maxVersion == null ? defaults.serverMaxVersion() : maxVersion,
+                noReuse,
+                noTickets == null ? defaults.serverFlags().contains("no-tls-tickets") : noTickets,
+                maxDepth);
+    }
+}

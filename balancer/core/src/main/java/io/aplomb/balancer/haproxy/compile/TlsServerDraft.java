@@ -1,0 +1,79 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.model.GlobalSettings.TlsDefaults;
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The TLS parameters of a {@code bind} line being read. */
+final class TlsServerDraft {
+
+    boolean enabled;
+
+    /** The word that switched TLS on. */
+    @Nullable Word at;
+
+    final List<TlsServer.Source> sources = new ArrayList<>();
+    TlsServer.Verify verify = TlsServer.Verify.NONE;
+    @Nullable String caFile;
+    @Nullable String crlFile;
+    @Nullable String caVerifyFile;
+    boolean noCaNames;
+    int maxDepth = TlsServer.ClientVerification.ANY_DEPTH;
+    List<Integer> ignoredAbove = List.of();
+    List<Integer> ignoredAtLeaf = List.of();
+    @Nullable String ciphers;
+    @Nullable String cipherSuites;
+    List<String> npn = List.of();
+    @Nullable String curves;
+    @Nullable String minVersion;
+    @Nullable String maxVersion;
+    List<String> alpn = List.of();
+    boolean preferClientCiphers;
+    @Nullable String ticketKeys;
+    boolean generates;
+    @Nullable String signerFile;
+    @Nullable String signerPassphrase;
+
+    // Null: as ssl-default-bind-options says.
+    @Nullable Boolean strictSni;
+    @Nullable Boolean noTickets;
+
+    void addCertificates(List<String> paths) {
+        paths.forEach(path -> sources.add(new TlsServer.Source(path, false)));
+    }
+
+    @Nullable TlsServer build(TlsDefaults defaults) {
+        if (!enabled) {
+            return null;
+        }
+        return new TlsServer(
+                sources,
+                new TlsServer.ClientVerification(
+                        verify,
+                        caFile,
+                        caVerifyFile,
+                        crlFile,
+                        noCaNames,
+                        ignoredAbove,
+                        ignoredAtLeaf,
+                        maxDepth),
+                new TlsServer.Negotiation(
+                        ciphers == null ? defaults.bindCiphers() : ciphers,
+                        cipherSuites == null ? defaults.bindCipherSuites() : cipherSuites,
+                        curves == null ? defaults.bindCurves() : curves,
+                        minVersion == null ? defaults.bindMinVersion() : minVersion,
+                        maxVersion == null ? defaults.bindMaxVersion() : maxVersion,
+                        alpn,
+                        npn),
+                strictSni == null ? defaults.bindFlags().contains("strict-sni") : strictSni,
+                noTickets == null ? defaults.bindFlags().contains("no-tls-tickets") : noTickets,
+                preferClientCiphers || defaults.bindFlags().contains("prefer-client-ciphers"),
+                ticketKeys,
+                generates && signerFile != null
+                        ? new TlsServer.Signer(signerFile, signerPassphrase)
+                        : null);
+    }
+}

@@ -1,0 +1,56 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import io.aplomb.balancer.expr.acl.ConditionParser;
+import io.aplomb.balancer.haproxy.value.SizeValue;
+import io.aplomb.balancer.model.HttpAction;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+
+/** {@code http-request mirror}, {@code set-max-body} and {@code set-min-rate}. */
+final class TransferActions {
+    private static final int DEFAULT_COPIES = 100;
+    private static final int DEFAULT_COPIED_BODY_BYTES = 64 << 10;
+
+    /** A copy is kept in memory as a whole. */
+    private static final int MAX_COPIED_BODY_BYTES = 64 << 20;
+
+    private static final long DEFAULT_GRACE_MS = 10_000;
+
+    private TransferActions() {}
+
+    static void register(ActionTable<HttpAction> request, Load load) {
+        request.on("mirror", (line, _) -> mirror(line, load));
+        request.on("set-max-body", (line, _) -> maxBody(line));
+        request.on("set-min-rate", (line, _) -> minRate(line));
+    }
+
+    private static HttpAction mirror(Line line, Load load) throws Refusal {
+        Word backend = line.take("the name of a backend");
+        boolean withBody = true;
+        int copies = DEFAULT_COPIES;
+        int bodyBytes = DEFAULT_COPIED_BODY_BYTES;
+        while (line.hasNext() && !ConditionParser.isStart(line.peek())) {
+            switch (line.oneOf("parameter", List.of("max", "max-body", "no-body"))) {
+                case "max" -> copies = line.integer("a number of requests", 1, Integer.MAX_VALUE);
+                case "max-body" ->
+                        bodyBytes = line.size("a size such as 64k", MAX_COPIED_BODY_BYTES);
+                default -> withBody = false;
+            }
+        }
+        load.shared().mirrors.add(backend);
+        return new HttpAction.Mirror(backend.text(), copies, bodyBytes, withBody);
+    }
+
+    private static HttpAction maxBody(Line line) throws Refusal {
+        return new HttpAction.SetMaxBody(
+                line.value(line.take("a size such as 10m"), SizeValue::parse));
+    }
+
+    private static HttpAction minRate(Line line) throws Refusal {
+        int rate = line.size("bytes per second such as 1k", Integer.MAX_VALUE);
+        long graceMs =
+                line.takeIf("grace") ? ResilienceDirectives.positiveTimeMs(line) : DEFAULT_GRACE_MS;
+        return new HttpAction.SetMinRate(rate, graceMs);
+    }
+}

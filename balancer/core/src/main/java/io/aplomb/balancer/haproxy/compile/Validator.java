@@ -1,0 +1,40 @@
+package io.aplomb.balancer.haproxy.compile;
+
+import java.util.List;
+
+/** Checks what can only be known when all sections are read. */
+final class Validator {
+
+    private final Load load;
+    private final List<ProxyDraft> proxies;
+
+    Validator(Load load, List<ProxyDraft> proxies) {
+        this.load = load;
+        this.proxies = proxies;
+    }
+
+    void check() {
+        Findings findings = new Findings(load.diagnostics());
+        new NameCheck(load, proxies, findings).check();
+        load.global().httpClient.check(load.shared().resolvers, findings);
+        new BindCheck(proxies, findings).check();
+        checkEach();
+    }
+
+    /** What concerns one section at a time. */
+    void checkEach() {
+        Findings findings = new Findings(load.diagnostics());
+        for (ProxyDraft proxy : proxies) {
+            if (proxy.disabled) {
+                continue;
+            }
+            new ProxyCheck(proxy, findings).check();
+            proxy.mail.check(proxy, load.shared().mailers.keySet(), findings);
+            if (proxy.hasBackend()) {
+                new ServerCheckup(load, proxies, proxy, findings).check();
+                FastCgiCheck.check(proxy, load.shared().fastCgiApps, findings);
+                ProgramCheckDirectives.check(proxy, load.global(), findings);
+            }
+        }
+    }
+}

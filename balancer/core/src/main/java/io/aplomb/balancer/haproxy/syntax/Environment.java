@@ -1,0 +1,73 @@
+package io.aplomb.balancer.haproxy.syntax;
+
+import io.aplomb.balancer.expr.value.Octets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The variables while a configuration is read, and where the reading is. Values are octets, as the
+ * text they become part of; outside they are Unicode. For one thread.
+ */
+final class Environment {
+
+    private final Map<String, String> variables;
+    private String file = "";
+    private int line;
+    private String section = "";
+
+    Environment(Map<String, String> initial) {
+        variables = new HashMap<>(initial);
+        variables.replaceAll((_, value) -> Octets.encodeUtf8(value));
+    }
+
+    void at(String fileName, int lineNumber) {
+        file = Octets.encodeUtf8(fileName);
+        line = lineNumber;
+    }
+
+    void inSection(String nameOrKind) {
+        section = nameOrKind;
+    }
+
+    boolean isDefined(String name) {
+        return variables.containsKey(name);
+    }
+
+    @Nullable String get(String name) {
+        return variables.get(name);
+    }
+
+    /** A pseudo-variable (manual, section 2.3): {@code .FILE .LINE .SECTION}; null if unknown. */
+    @Nullable String pseudo(String name) {
+        return switch (name) {
+            case ".FILE" -> file;
+            case ".LINE" -> Integer.toString(line);
+            case ".SECTION" -> section;
+            default -> null;
+        };
+    }
+
+    void set(String name, String value) {
+        variables.put(name, value);
+    }
+
+    void setIfAbsent(String name, String value) {
+        variables.putIfAbsent(name, value);
+    }
+
+    void unset(String name) {
+        variables.remove(name);
+    }
+
+    void retainOnly(Set<String> names) {
+        variables.keySet().retainAll(names);
+    }
+
+    Map<String, String> snapshot() {
+        Map<String, String> unicode = new HashMap<>(variables);
+        unicode.replaceAll((_, value) -> Octets.decodeUtf8(value));
+        return Map.copyOf(unicode);
+    }
+}

@@ -1,0 +1,70 @@
+package io.aplomb.balancer.model;
+
+import io.aplomb.base.net.IpNetwork;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a proxy treats HTTP messages.
+ *
+ * @param acceptInvalidRequest {@code option accept-invalid-http-request}
+ * @param bufferRequest {@code option http-buffer-request}
+ * @param ignoreProbes {@code option http-ignore-probes}
+ * @param idleCloseOnResponse a soft stop leaves idle connections open for one more request
+ * @param noDelay {@code option http-no-delay}
+ * @param upgradesToHttp2 whether a connection that begins as HTTP/2 does is taken for one; not so
+ *     with {@code option disable-h2-upgrade}
+ * @param pretendsKeepAlive {@code option http-pretend-keepalive}
+ * @param adjustsCaseForClient {@code option h1-case-adjust-bogus-client}
+ * @param adjustsCaseForServer {@code option h1-case-adjust-bogus-server}
+ * @param continuousStats {@code option contstats}, in TCP mode too
+ * @param independentStreams {@code option independent-streams}, in TCP mode too
+ * @param maxKeepAliveQueue {@code max-keep-alive-queue}, null for no limit
+ * @param maxPrivateConnections {@code max-session-srv-conns}, null for the default
+ * @param headerNames {@code option http-restrict-req-hdr-names}
+ * @param serverNameHeader {@code http-send-name-header}, or null
+ * @param compression {@code compression} and {@code filter compression}, or null
+ */
+public record HttpSettings(
+        ConnectionMode connectionMode,
+        @Nullable AddressHeader forwardFor,
+        @Nullable AddressHeader originalTo,
+        boolean acceptInvalidRequest,
+        boolean acceptInvalidResponse,
+        boolean bufferRequest,
+        boolean ignoreProbes,
+        boolean idleCloseOnResponse,
+        boolean useProxyHeader,
+        boolean noDelay,
+        boolean abortOnClose,
+        boolean upgradesToHttp2,
+        boolean pretendsKeepAlive,
+        boolean adjustsCaseForClient,
+        boolean adjustsCaseForServer,
+        boolean continuousStats,
+        boolean independentStreams,
+        @Nullable Integer maxKeepAliveQueue,
+        @Nullable Integer maxPrivateConnections,
+        HeaderNames headerNames,
+        @Nullable String serverNameHeader,
+        @Nullable Compression compression) {
+
+    /** What becomes of request headers with other characters than letters, digits and hyphens. */
+    public enum HeaderNames {
+        PRESERVE,
+        DELETE,
+        REJECT
+    }
+
+    /** How long connections live (manual 4, "option http-keep-alive" and its kin). */
+    public enum ConnectionMode {
+        /** Both sides stay open between requests. */
+        KEEP_ALIVE,
+        /** The client side stays open, the server side closes after each response. */
+        SERVER_CLOSE,
+        /** Both sides close after one exchange. */
+        CLOSE
+    }
+
+    /** {@code option forwardfor} or {@code originalto}. */
+    public record AddressHeader(String header, @Nullable IpNetwork except, boolean ifNone) {}
+}

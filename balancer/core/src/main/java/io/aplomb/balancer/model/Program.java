@@ -1,0 +1,21 @@
+package io.aplomb.balancer.model;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@code program} section (manual 3.7): a process that runs beside the proxy.
+ *
+ * @param user null for the proxy's own, as is {@code group}
+ * @param startsOnReload whether a reload replaces it by a new process
+ */
+public record Program(
+        String name,
+        List<String> command,
+        @Nullable String user,
+        @Nullable String group,
+        boolean startsOnReload) {
+    public Program {
+        command = List.copyOf(command);
+    }
+}

@@ -1,0 +1,8 @@
+package io.aplomb.balancer.model;
+
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.base.SourcePosition;
+import org.jspecify.annotations.Nullable;
+
+/** An action and when it is done; a null condition means always. */
+public record Rule<A>(A action, @Nullable Condition condition, SourcePosition position) {}

@@ -1,0 +1,64 @@
+package io.aplomb.balancer.model;
+
+import io.aplomb.balancer.expr.SampleExpression;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code server ... ssl} settings.
+ *
+ * @param verify whether the server's certificate must be signed by {@code caFile}
+ * @param verifyHost name the certificate must carry when no SNI is sent
+ * @param maxDepth {@code verify-depth}: most certificates between the server's own and the root
+ */
+public record TlsClient(
+        boolean verify,
+        @Nullable String caFile,
+        @Nullable String crlFile,
+        @Nullable String verifyHost,
+        @Nullable String certificate,
+        @Nullable SampleExpression sni,
+        List<String> alpn,
+        List<String> npn,
+        @Nullable String ciphers,
+        @Nullable String cipherSuites,
+        @Nullable String curves,
+        @Nullable String minVersion,
+        @Nullable String maxVersion,
+        boolean noReuse,
+        boolean noTickets,
+        int maxDepth) {
+
+    public TlsClient {
+        alpn = List.copyOf(alpn);
+        npn = List.copyOf(npn);
+    }
+
+    /** What may be agreed on. */
+    public TlsServer.Negotiation negotiation() {
+        return new TlsServer.Negotiation(
+                ciphers, cipherSuites, curves, minVersion, maxVersion, alpn, npn);
+    }
+
+    /** The same with one protocol left to agree on, if any was offered. */
+    public TlsClient offering(Server.Protocol protocol) {
+        List<String> only = List.of(protocol == Server.Protocol.HTTP_2 ? "h2" : "http/1.1");
+        return new TlsClient(
+                verify,
+                caFile,
+                crlFile,
+                verifyHost,
+                certificate,
+                sni,
+                alpn.isEmpty() ? alpn : only,
+                npn.isEmpty() ? npn : only,
+                ciphers,
+                cipherSuites,
+                curves,
+                minVersion,
+                maxVersion,
+                noReuse,
+                noTickets,
+                maxDepth);
+    }
+}

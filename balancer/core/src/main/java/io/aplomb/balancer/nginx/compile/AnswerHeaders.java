@@ -1,0 +1,77 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+
+/** The headers that a block adds to what goes out: {@code add_header}, {@code expires}. */
+final class AnswerHeaders {
+
+    /** Answers that get them without {@code always}. */
+    private static final String[] GOOD = {
+        "status", "200", "201", "204", "206", "301", "302", "303", "304", "307", "308"
+    };
+
+    private final SectionDraft rules;
+    private final Findings findings;
+
+    AnswerHeaders(SectionDraft rules, Findings findings) {
+        this.rules = rules;
+        this.findings = findings;
+    }
+
+    void write(Level level, Guard guard, Text text) {
+        level.one("expires").ifPresent(line -> findings.each(() -> expires(line, guard.and(GOOD))));
+        for (Directive header : level.all("add_header")) {
+            findings.each(() -> header(header, guard, text));
+        }
+    }
+
+    /** nginx adds no header without a value. */
+    private void header(Directive header, Guard guard, Text text) throws Refusal {
+        Guard when = header.text(2).equals("always") ? guard : guard.and(GOOD);
+        Word value = header.at(1);
+        String name = header.text(0);
+        // The length is the business of framing alone; sites add it to answers that have no body.
+        if (value.text().isEmpty() || name.equalsIgnoreCase("content-length")) {
+            return;
+        }
+        String format = text.formatAfterwards(value);
+        if (Text.hasVariables(value.text())) {
+            rules.add(when, value, "http-after-response", "set-var-fmt(txn.added)", format);
+            when = when.and("var(txn.added)", "-m", "len", "gt", "0");
+            format = "%[var(txn.added)]";
+        }
+        rules.add(when, value, "http-after-response", "add-header", name, format);
+    }
+
+    private void expires(Directive line, Guard guard) throws Refusal {
+        Word at = line.at(0);
+        if (line.arguments().size() > 1 || at.text().startsWith("@") || at.text().contains("$")) {
+            throw findings.refuse(
+                    at, "only a fixed time from now is available", "write such as: expires 1h;");
+        }
+        switch (at.text()) {
+            case "off" -> {}
+            case "epoch" -> expires(at, guard, "Thu, 01 Jan 1970 00:00:01 GMT", "no-cache");
+            case "max" -> expires(at, guard, "Thu, 31 Dec 2037 23:55:55 GMT", "max-age=315360000");
+            default -> {
+                boolean past = at.text().startsWith("-");
+                Word time =
+                        new Word(
+                                at.text().replaceFirst("^[-+]", ""),
+                                false,
+                                at.position(),
+                                at.width());
+                long seconds = Quantities.timeMs(time, findings) / 1_000;
+                String date = "%[date(" + (past ? -seconds : seconds) + "),http_date]";
+                expires(at, guard, date, past ? "no-cache" : "max-age=" + seconds);
+            }
+        }
+    }
+
+    private void expires(Word at, Guard guard, String date, String control) {
+        rules.add(guard, at, "http-after-response", "set-header", "Expires", date);
+        rules.add(guard, at, "http-after-response", "set-header", "Cache-Control", control);
+    }
+}

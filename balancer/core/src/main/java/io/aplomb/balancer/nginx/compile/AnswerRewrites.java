@@ -1,0 +1,94 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+
+/** What servers say of their own addresses, in redirects and cookies, becomes the proxy's. */
+final class AnswerRewrites {
+
+    private final SectionDraft rules;
+    private final Findings findings;
+
+    AnswerRewrites(SectionDraft rules, Findings findings) {
+        this.rules = rules;
+        this.findings = findings;
+    }
+
+    /**
+     * {@code proxy_redirect default}.
+     *
+     * @param path the end of the address
+     */
+    void ownAddress(Location location, String address, String path, Guard guard, Text text)
+            throws Refusal {
+        List<Directive> given = location.level().all("proxy_redirect");
+        if (given.isEmpty() || given.stream().anyMatch(each -> each.text(0).equals("default"))) {
+            String from = path.isEmpty() ? address + "/" : address;
+            redirect(location.at(), from, path.isEmpty() ? "/" : location.pattern(), guard, text);
+        }
+    }
+
+    /** The directives that name what is replaced, and by what. */
+    void write(Level level, Guard guard, Text text) throws Refusal {
+        for (Directive each : pairs(level, "proxy_redirect")) {
+            redirect(each.at(1), each.text(0), each.text(1), guard, text);
+        }
+        cookies(
+                pairs(level, "proxy_cookie_domain"),
+                "(?i:domain=)\\.?(?i:%s)(;.*|)",
+                "Domain=",
+                guard,
+                text);
+        cookies(pairs(level, "proxy_cookie_path"), "(?i:path=)%s(.*)", "Path=", guard, text);
+    }
+
+    private List<Directive> pairs(Level level, String name) throws Refusal {
+        List<Directive> pairs =
+                level.all(name).stream().filter(each -> each.arguments().size() == 2).toList();
+        for (Directive each : pairs) {
+            if (each.text(0).startsWith("~") || Text.hasVariables(each.text(0))) {
+                throw findings.refuse(
+                        each.at(0), "only plain texts are replaced here", "write the text itself");
+            }
+        }
+        return pairs;
+    }
+
+    private void cookies(
+            List<Directive> lines, String attribute, String name, Guard guard, Text text)
+            throws Refusal {
+        for (Directive line : lines) {
+            String from = line.text(0).replaceFirst("^\\.", "");
+            String to = "\\1" + name + text.formatAfterwards(line.at(1)) + "\\2";
+            String pattern = "^(.*?; *)" + attribute.replace("%s", plain(from)) + "$";
+            rules.add(
+                    guard,
+                    line.at(0),
+                    "http-response",
+                    "replace-header",
+                    "Set-Cookie",
+                    pattern,
+                    to);
+        }
+    }
+
+    private void redirect(Word at, String from, String to, Guard guard, Text text) throws Refusal {
+        // What is replaced by a path becomes a whole address, as in nginx.
+        String whole = to.startsWith("/") ? "$scheme://$host${redirect_port}" + to : to;
+        rules.add(
+                guard,
+                at,
+                "http-response",
+                "replace-header",
+                "Location",
+                "^" + plain(from) + "(.*)$",
+                text.formatAfterwards(at, whole) + "\\1");
+    }
+
+    /** The expression that matches just this text. */
+    private static String plain(String text) {
+        return text.replaceAll("([^A-Za-z0-9/_:-])", "\\\\$1");
+    }
+}

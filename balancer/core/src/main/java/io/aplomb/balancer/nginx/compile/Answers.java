@@ -1,0 +1,177 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** {@code return}: answers that need no server. */
+final class Answers {
+
+    static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+
+    /** What makes a whole address of a path. */
+    static final String ORIGIN = "$scheme://$host$redirect_port";
+
+    /** Closes the connection without an answer. */
+    private static final int SILENCE = 444;
+
+    private static final Map<String, String> TYPES =
+            Map.of(
+                    "html",
+                    "text/html",
+                    "htm",
+                    "text/html",
+                    "txt",
+                    "text/plain",
+                    "css",
+                    "text/css",
+                    "js",
+                    "application/javascript",
+                    "json",
+                    "application/json",
+                    "xml",
+                    "text/xml",
+                    "svg",
+                    "image/svg+xml",
+                    "png",
+                    "image/png",
+                    "ico",
+                    "image/x-icon");
+
+    private final SectionDraft rules;
+    private final ErrorAnswers errors;
+    private final Findings findings;
+
+    Answers(SectionDraft rules, ErrorAnswers errors, Findings findings) {
+        this.errors = errors;
+        this.rules = rules;
+        this.findings = findings;
+    }
+
+    void write(Directive directive, Level level, Guard guard, Text text) throws Refusal {
+        Word first = directive.at(0);
+        if (directive.arguments().size() == 1 && !first.text().matches("\\d+")) {
+            redirect(guard, first, text.format(first), 302, text);
+            return;
+        }
+        int status = Quantities.number(first, first.text(), 0, 999, findings);
+        if (status == SILENCE) {
+            rules.add(guard, first, "http-request", "reject");
+            return;
+        }
+        boolean hasText = directive.arguments().size() == 2;
+        if (REDIRECTS.contains(status) && hasText) {
+            redirect(guard, first, text.format(directive.at(1)), status, text);
+            return;
+        }
+        if (status < 200 || status > 599) {
+            throw findings.refuse(
+                    first, "status %d cannot be sent".formatted(status), "choose 200 to 599");
+        }
+        if (!hasText) {
+            error(level, guard, first, status);
+            return;
+        }
+        answer(
+                guard,
+                first,
+                reply(status, typeIn(level), "lf-string", text.format(directive.at(1))));
+    }
+
+    /** An error of a place, which may have an {@code error_page} for it. */
+    void error(Level level, Guard guard, Word at, int status) {
+        errors.write(level, guard, at, status);
+    }
+
+    /** The answer with a page that names the status. */
+    void page(Guard guard, Word at, int status) {
+        answer(guard, at, reply(status));
+    }
+
+    private void answer(Guard guard, Word at, List<String> reply) {
+        List<String> words = new ArrayList<>(List.of("http-request", "return"));
+        words.addAll(reply);
+        rules.add(guard, at, words.toArray(String[]::new));
+    }
+
+    /** What follows {@code return} in a rule, for a page that names the status. */
+    static List<String> reply(int status) {
+        // RFC 9110 section 15.3.5: there is no content to speak of.
+        return reply(status, "text/html", "string", status == 204 ? "" : page(status));
+    }
+
+    static List<String> reply(int status, String type, String kind, String body) {
+        return body.isEmpty()
+                ? List.of("status", "" + status)
+                : List.of("status", "" + status, "content-type", type, kind, body);
+    }
+
+    /** The answer with a file of this machine, as it is when the configuration is read. */
+    void file(Guard guard, Word at, String path) {
+        answer(guard, at, reply(200, typeOf(path), "file", path));
+    }
+
+    static String typeOf(String path) {
+        String ending = path.substring(path.lastIndexOf('.') + 1);
+        return TYPES.getOrDefault(ending, "application/octet-stream");
+    }
+
+    /** The type of the texts of a place. */
+    static String typeIn(Level level) {
+        return level.value("default_type").map(Word::text).orElse("text/plain");
+    }
+
+    /** Sends the client elsewhere; a path becomes a whole address, as nginx has it. */
+    void redirect(Guard guard, Word at, String target, int status, Text text) throws Refusal {
+        String whole = target.startsWith("/") ? text.format(at, ORIGIN) + target : target;
+        rules.add(
+                guard,
+                at,
+                "http-request",
+                "redirect",
+                "location",
+                whole,
+                "code",
+                Integer.toString(status));
+    }
+
+    /** A page that names the status. */
+    static String page(int status) {
+        String title = (status + " " + reason(status)).strip();
+        return "<html>\r\n<head><title>%s</title></head>\r\n<body><h1>%s</h1></body>\r\n</html>\r\n"
+                .formatted(title, title);
+    }
+
+    /** A whole response with a page, for what the proxy answers by itself. */
+    static String message(int status, String field, String page) {
+        return "HTTP/1.1 %d %s\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
+                .formatted(status, reason(status), field, page.length(), page);
+    }
+
+    private static String reason(int status) {
+        return switch (status) {
+            case 400 -> "Bad Request";
+            case 401 -> "Unauthorized";
+            case 403 -> "Forbidden";
+            case 404 -> "Not Found";
+            case 405 -> "Not Allowed";
+            case 410 -> "Gone";
+            case 413 -> "Request Entity Too Large";
+            case 429 -> "Too Many Requests";
+            case 500 -> "Internal Server Error";
+            case 502 -> "Bad Gateway";
+            case 503 -> "Service Temporarily Unavailable";
+            case 504 -> "Gateway Time-out";
+            default -> "";
+        };
+    }
+
+    /** Directives that say what a place answers. */
+    static boolean isAnswered(List<Directive> directives) {
+        return directives.stream().anyMatch(each -> each.is("return"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.aplomb.balancer.nginx.compile;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code $1} and its kin, and the groups that have names, as variables. */
+final class Captures {
+
+    /** An escaped character, a class, or the opening of a group that captures. */
+    private static final Pattern PIECE =
+            Pattern.compile(
+                    "\\\\.|\\[(?:\\\\.|[^]\\\\])*+]|(\\()(?:\\?(?:P?<|')(\\w+)[>']|(?!\\?))");
+
+    /** What a replacement can refer to. */
+    private static final int MAX_GROUPS = 9;
+
+    private Captures() {}
+
+    /** Formats by name; they give nothing where the expression does not match the sample. */
+    static Map<String, String> of(String sample, String expression, boolean anyCase) {
+        return of(sample, expression, anyCase, "");
+    }
+
+    /**
+     * @param converters what each group passes through, each after a comma
+     */
+    static Map<String, String> of(
+            String sample, String expression, boolean anyCase, String converters) {
+        Map<String, String> formats = new HashMap<>();
+        String whole = Text.quoted("^(?:(?s:.*?)(?:" + expression + ")(?s:.*)|(?s:.*))");
+        Matcher piece = PIECE.matcher(expression);
+        int group = 0;
+        while (group < MAX_GROUPS && piece.find()) {
+            if (piece.group(1) != null) {
+                String format =
+                        "%%[%s,regsub(%s,'\\%d'%s)%s]"
+                                .formatted(sample, whole, ++group, anyCase ? ",i" : "", converters);
+                formats.put(Integer.toString(group), format);
+                if (piece.group(2) != null) {
+                    formats.put(piece.group(2), format);
+                }
+            }
+        }
+        return formats;
+    }
+}

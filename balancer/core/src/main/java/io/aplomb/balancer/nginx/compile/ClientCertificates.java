@@ -1,0 +1,87 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * {@code ssl_verify_client}. The handshake verifies whatever certificate is shown; that one is
+ * shown is demanded by a rule of the server which the request names, so no name in the handshake
+ * gets round it.
+ */
+final class ClientCertificates {
+
+    private static final List<String> MODES = List.of("on", "off", "optional", "optional_no_ca");
+
+    /** OpenSSL's errors that say only that no trusted authority was found. */
+    private static final String NO_AUTHORITY = "18,19,20,21";
+
+    private static final int DEFAULT_DEPTH = 1;
+
+    private ClientCertificates() {}
+
+    /**
+     * The words for the {@code bind} line of these servers.
+     *
+     * @param path makes the name of a file absolute
+     */
+    static List<String> bindWords(
+            List<VirtualServer> servers, Function<Word, String> path, Findings findings)
+            throws Refusal {
+        List<String> agreed = List.of();
+        for (VirtualServer server : servers) {
+            Word mode = server.level().value("ssl_verify_client").orElse(null);
+            if (mode == null || mode.is("off")) {
+                continue;
+            }
+            if (!MODES.contains(mode.text())) {
+                throw findings.unknown(mode, "mode", mode.text(), MODES);
+            }
+            List<String> words = new ArrayList<>(List.of("verify", "optional"));
+            Word authorities = server.level().value("ssl_client_certificate").orElse(null);
+            if (mode.is("optional_no_ca")) {
+                words.addAll(
+                        List.of("crt-ignore-err", NO_AUTHORITY, "ca-ignore-err", NO_AUTHORITY));
+            } else if (authorities == null) {
+                throw findings.refuse(
+                        mode,
+                        "it is not said who signs the certificates of clients",
+                        "write: ssl_client_certificate FILE;");
+            }
+            if (authorities != null) {
+                words.addAll(List.of("ca-file", path.apply(authorities)));
+            }
+            server.level()
+                    .value("ssl_crl")
+                    .ifPresent(file -> words.addAll(List.of("crl-file", path.apply(file))));
+            words.addAll(List.of("verify-depth", String.valueOf(depth(server, findings))));
+            if (!agreed.isEmpty() && !agreed.equals(words)) {
+                throw findings.refuse(
+                        authorities == null ? mode : authorities,
+                        "another server of this address trusts other clients",
+                        "give each its own address, or both the same ssl_client_certificate, ssl_crl and ssl_verify_depth; optional_no_ca goes for all or none");
+            }
+            agreed = words;
+        }
+        return agreed;
+    }
+
+    private static int depth(VirtualServer server, Findings findings) throws Refusal {
+        Word given = server.level().value("ssl_verify_depth").orElse(null);
+        return given == null
+                ? DEFAULT_DEPTH
+                : Quantities.number(given, given.text(), 0, Integer.MAX_VALUE, findings);
+    }
+
+    /**
+     * Refuses clients without a certificate where a server wants one. As in nginx, not on a port
+     * without TLS.
+     */
+    static void demand(VirtualServer server, Guard guard, Answers answers) {
+        if (server.level().isOn("ssl_verify_client", false)) {
+            answers.page(guard.and("ssl_fc").andNot("ssl_c_used"), server.at(), 400);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The addresses that a {@code proxy_pass} with variables can stand for, where {@code set} and
+ * {@code map} give these fixed texts only.
+ */
+final class Destinations {
+
+    /** Each becomes rules of its own; more are chosen by name among the upstreams. */
+    private static final int MAX_ADDRESSES = 64;
+
+    /** What follows the server may vary. */
+    private static final Pattern SERVER_KNOWN =
+            Pattern.compile("https?://[^/$]+(?:/.*|\\$\\{?(?:request_uri|uri)\\b.*)?");
+
+    /** An address, and when it is meant. */
+    record One(String address, Guard guard) {}
+
+    private Destinations() {}
+
+    /** None if they cannot be told before there is a request. */
+    static List<One> of(Word at, Level level, Guard guard, Text text) throws Refusal {
+        List<One> known = new ArrayList<>();
+        List<One> open = new ArrayList<>(List.of(new One(at.text(), guard)));
+        for (int steps = 0; !open.isEmpty(); steps++) {
+            One next = open.removeFirst();
+            Matcher variable = Text.variablesIn(next.address());
+            if (SERVER_KNOWN.matcher(next.address()).matches() || !variable.find()) {
+                known.add(next);
+                continue;
+            }
+            String name = Text.name(variable);
+            Set<String> values = values(name, level, text);
+            if (values.isEmpty() || steps + values.size() > MAX_ADDRESSES) {
+                return List.of();
+            }
+            String sample = text.variables().sample(at, name);
+            for (String value : values) {
+                String address =
+                        next.address().substring(0, variable.start())
+                                + value
+                                + next.address().substring(variable.end());
+                open.add(new One(address, next.guard().and(sample, "-m", "str", "--", value)));
+            }
+        }
+        return known;
+    }
+
+    static List<One> ofStream(Word at, Level level, Text text, Findings findings) throws Refusal {
+        List<One> all = of(at, level, Guard.ALWAYS, text);
+        if (all.isEmpty()) {
+            throw findings.refuse(
+                    at,
+                    "servers are not looked up by name for each connection",
+                    "have a 'map' give names of upstreams, or addresses");
+        }
+        return all;
+    }
+
+    /** Without the empty text, which names no server; none if any has a variable in it. */
+    private static Set<String> values(String name, Level level, Text text) {
+        Set<String> values = new LinkedHashSet<>();
+        text.variables()
+                .map(name)
+                .ifPresent(map -> Maps.entries(map).forEach(each -> values.add(each.text(0))));
+        for (Level at = level; at != null; at = at.outer()) {
+            at.own().stream()
+                    .flatMap(each -> each.is("if") ? each.inside().stream() : Stream.of(each))
+                    .filter(each -> each.is("set") && each.text(0).equals("$" + name))
+                    .forEach(each -> values.add(each.text(1)));
+        }
+        values.remove("");
+        return values.stream().anyMatch(Text::hasVariables) ? Set.of() : values;
+    }
+}

@@ -1,0 +1,155 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import java.util.Optional;
+
+/** What {@code error_page} makes of a status, as far as the configuration tells. */
+final class ErrorPages {
+
+    private static final int OK = 200;
+    private static final int FOUND = 302;
+
+    private ErrorPages() {}
+
+    /** What stands for an error. */
+    sealed interface Page {
+        /** A file of this machine. */
+        record File(int status, String path) implements Page {}
+
+        /** The text of a {@code return}. */
+        record Words(int status, String type, Word text) implements Page {}
+
+        /** An address for the client. */
+        record Redirect(int status, Word target) implements Page {}
+
+        /** The program's own page. */
+        record Plain(int status) implements Page {}
+
+        /**
+         * A named location whose answer is not known beforehand.
+         *
+         * @param status that its servers' answers get, 0 for their own
+         */
+        record Named(int status, Word name) implements Page {}
+
+        /** One that cannot be had. */
+        record Unknown(Word target) implements Page {}
+    }
+
+    static Page of(Level level, int status) {
+        for (Directive each : level.all("error_page")) {
+            if (statuses(each).contains(status)) {
+                List<Word> words = each.arguments();
+                String change = words.get(words.size() - 2).text();
+                int sent =
+                        change.matches("=[2-5]\\d\\d")
+                                ? Integer.parseInt(change.substring(1))
+                                : change.startsWith("=") ? 0 : status;
+                return of(level, words.getLast(), sent);
+            }
+        }
+        return new Page.Plain(status);
+    }
+
+    /** The errors that a line is for. */
+    static List<Integer> statuses(Directive line) {
+        return line.arguments().stream()
+                .map(Word::text)
+                .filter(word -> word.matches("[3-5]\\d\\d"))
+                .map(Integer::valueOf)
+                .toList();
+    }
+
+    /**
+     * @param status to be sent, 0 for that of the target
+     */
+    private static Page of(Level level, Word target, int status) {
+        if (!target.text().matches("[/@$].*") || target.text().startsWith("$scheme")) {
+            return new Page.Redirect(Answers.REDIRECTS.contains(status) ? status : FOUND, target);
+        }
+        Level place = placeOf(level, target.text()).orElse(null);
+        if (place == null) {
+            return new Page.Unknown(target);
+        }
+        boolean named = target.text().startsWith("@");
+        Optional<Page> known =
+                has(place, "if") || has(place, "set")
+                        ? Optional.empty()
+                        : known(place, named ? "" : target.text(), status);
+        return known.orElse(named ? new Page.Named(status, target) : new Page.Unknown(target));
+    }
+
+    private static Optional<Page> known(Level place, String path, int status) {
+        Optional<Directive> answer = place.own().stream().filter(it -> it.is("return")).findFirst();
+        if (answer.isPresent()) {
+            return has(place, "rewrite") ? Optional.empty() : returned(answer.get(), place, status);
+        }
+        return has(place, "proxy_pass") || has(place, "grpc_pass")
+                ? Optional.empty()
+                : onlyFile(place, path).map(file -> new Page.File(status == 0 ? OK : status, file));
+    }
+
+    /** Only an answer with a text takes the error's status. */
+    private static Optional<Page> returned(Directive line, Level place, int status) {
+        if (!line.text(0).matches("[2-5]\\d\\d") || line.at(0).is("444")) {
+            return line.text(0).matches("\\d+")
+                    ? Optional.empty()
+                    : Optional.of(new Page.Redirect(FOUND, line.at(0)));
+        }
+        int own = Integer.parseInt(line.text(0));
+        if (line.arguments().size() == 1) {
+            return Optional.of(new Page.Plain(own));
+        }
+        return Optional.of(
+                Answers.REDIRECTS.contains(own)
+                        ? new Page.Redirect(own, line.at(1))
+                        : new Page.Words(
+                                status == 0 ? own : status, Answers.typeIn(place), line.at(1)));
+    }
+
+    /**
+     * The file that a location sends whatever is asked.
+     *
+     * @param path that it is asked for; empty for any
+     */
+    static Optional<String> onlyFile(Level location, String path) {
+        String only = path;
+        for (Directive each : location.own()) {
+            if (each.is("try_files")) {
+                only = each.at(0).is("$uri") ? only : each.text(0);
+            } else if (each.is("rewrite")) {
+                boolean always = each.text(0).matches("\\^|\\^?(\\.\\*|\\(\\.\\*\\))\\$?");
+                only = always && each.text(2).equals("break") ? each.text(1) : "";
+            }
+        }
+        return only.isEmpty()
+                ? Optional.empty()
+                : fileOf(location, only).filter(file -> !Text.hasVariables(file));
+    }
+
+    private static boolean has(Level place, String name) {
+        return place.own().stream().anyMatch(each -> each.is(name));
+    }
+
+    /** The location of that name, or of exactly that path. */
+    static Optional<Level> placeOf(Level level, String target) {
+        String wanted = target.startsWith("@") ? target : "=" + target;
+        for (Level at = level; at != null; at = at.outer()) {
+            for (Directive each : at.own()) {
+                if (each.is("location") && wanted.equals(each.text(0) + each.text(1))) {
+                    return Optional.of(at.inside(each));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What {@code alias} or {@code root} of a location make of its path. */
+    static Optional<String> fileOf(Level location, String path) {
+        return location.value("alias")
+                .map(Word::text)
+                .or(() -> location.value("root").map(root -> root.text() + path));
+    }
+}

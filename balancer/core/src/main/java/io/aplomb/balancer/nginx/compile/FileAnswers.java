@@ -1,0 +1,98 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.Optional;
+
+/** Locations that would have nginx look for files. One file can be an answer; a folder cannot. */
+record FileAnswers(FileResolver files, Answers answers, ErrorAnswers errors, Findings findings) {
+
+    void write(Location location, Guard guard) throws Refusal {
+        Word at = location.at();
+        Level level = location.level();
+        Optional<String> named =
+                Location.isNamed(level) ? ErrorPages.onlyFile(level, "") : Optional.empty();
+        boolean single = named.isPresent() || location.kind() == Location.Kind.EXACT;
+        String path = named.or(() -> ErrorPages.fileOf(level, location.pattern())).orElse("");
+        if (path.isEmpty() || Access.admitsNobody(level)) {
+            answers.error(level, guard, at, 404);
+        } else if (single && files.kind(path) == FileResolver.Kind.ABSENT) {
+            findings.notice(at, "there is no file %s: the answer is 404".formatted(path));
+            answers.error(level, guard, at, 404);
+        } else if (single) {
+            answers.file(guard, at, path);
+        } else if (onlyRewrites(location)) {
+            findings.notice(at, "no files are served: what is not rewritten here gets 404");
+            answers.error(level, guard, at, 404);
+        } else {
+            throw findings.refuse(at, "folders of files are not served", advice(location));
+        }
+    }
+
+    /** {@code try_files}, where it is known beforehand what it finds. */
+    void attempt(Location location, Directive line, Guard guard) throws Refusal {
+        Level level = location.level();
+        Word last = line.arguments().getLast();
+        boolean named = last.text().startsWith("@") && !Location.isNamed(level);
+        if (named
+                ? ErrorPages.placeOf(level, last.text()).isEmpty()
+                : !last.text().matches("=[45]\\d\\d")) {
+            throw findings.refuse(
+                    last, "this is no named location to go on in, nor an error", advice(location));
+        }
+        findings.notice(
+                line.name(),
+                "files are looked for when the configuration is read, not for each request");
+        for (Word each : line.arguments().subList(0, line.arguments().size() - 1)) {
+            String name =
+                    each.is("$uri") && location.kind() == Location.Kind.EXACT
+                            ? location.pattern()
+                            : each.text();
+            String path = ErrorPages.fileOf(level, name).orElse("");
+            if (Text.hasVariables(name + path)
+                    || name.endsWith("/")
+                    || level.one("alias").isPresent()) {
+                if (!named || mayHaveFiles(level)) {
+                    throw findings.refuse(
+                            each, "folders of files are not served", advice(location));
+                }
+            } else if (!path.isEmpty() && files.kind(path) == FileResolver.Kind.FILE) {
+                if (location.pass().isPresent()) {
+                    throw findings.refuse(
+                            each,
+                            "this file's name would be passed to the servers",
+                            "write: rewrite ^ %s break;".formatted(name));
+                }
+                answers.file(guard, each, path);
+            }
+        }
+        if (named) {
+            errors.leave(guard, last);
+        } else {
+            answers.error(level, guard, last, Integer.parseInt(last.text().substring(1)));
+        }
+    }
+
+    private boolean mayHaveFiles(Level level) {
+        return ErrorPages.fileOf(level, "")
+                .filter(
+                        root ->
+                                Text.hasVariables(root)
+                                        || files.kind(root) != FileResolver.Kind.ABSENT)
+                .isPresent();
+    }
+
+    private static boolean onlyRewrites(Location location) {
+        return !location.level().own().isEmpty()
+                && location.level().own().stream()
+                        .allMatch(each -> each.is("rewrite") && !each.text(2).equals("break"));
+    }
+
+    private static String advice(Location location) {
+        return location.pattern().contains("acme-challenge")
+                ? "run 'certbot --standalone --http-01-port 8402' and write: proxy_pass http://127.0.0.1:8402;"
+                : "keep a web server for them and write: proxy_pass http://THERE;";
+    }
+}

@@ -1,0 +1,51 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import java.util.List;
+
+/** How long the head of a message may be: one size for the program, the greatest that is asked. */
+final class HeadSizes {
+
+    /** What heads may have unless more is asked. */
+    private static final long STANDARD_BYTES = 15 << 10;
+
+    /** Left for the headers that rules add. */
+    private static final long RESERVE_BYTES = 1 << 10;
+
+    /** The size is that of every buffer, and sites ask for far more than they need. */
+    private static final long MAX_BYTES = 63 << 10;
+
+    private HeadSizes() {}
+
+    static void write(List<Directive> directives, SectionDraft global, Findings findings)
+            throws Refusal {
+        long bytes = Math.min(asked(directives, findings), MAX_BYTES);
+        if (bytes > STANDARD_BYTES) {
+            global.add(directives.getFirst().name(), "tune.bufsize", "" + (bytes + RESERVE_BYTES));
+        }
+    }
+
+    private static long asked(List<Directive> directives, Findings findings) throws Refusal {
+        long most = 0;
+        for (Directive each : directives) {
+            long bytes =
+                    switch (each.name().text()) {
+                        case "proxy_buffer_size" -> Quantities.bytes(each.at(0), findings);
+                        case "large_client_header_buffers" ->
+                                Quantities.number(
+                                                each.at(0),
+                                                each.text(0),
+                                                1,
+                                                Integer.MAX_VALUE,
+                                                findings)
+                                        * Math.min(
+                                                Quantities.bytes(each.at(1), findings), MAX_BYTES);
+                        case "http", "server", "location" -> asked(each.inside(), findings);
+                        default -> 0;
+                    };
+            most = Math.max(most, bytes);
+        }
+        return most;
+    }
+}

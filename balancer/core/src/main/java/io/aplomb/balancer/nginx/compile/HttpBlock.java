@@ -1,0 +1,181 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** {@code http}: its servers by address, its upstreams as backends. */
+final class HttpBlock {
+
+    private final Level level;
+    private final Binding binding;
+    private final Findings findings;
+    private final FileResolver files;
+    private final UserFiles users;
+    private int locations;
+
+    HttpBlock(
+            Level level,
+            String folder,
+            FileResolver files,
+            SectionDraft global,
+            Findings findings) {
+        this.files = files;
+        this.users = new UserFiles(folder, files, findings);
+        this.level = level;
+        this.binding = new Binding(folder, global, findings);
+        this.findings = findings;
+    }
+
+    List<Section> sections() {
+        Backends backends = new Backends(upstreams(level, findings), Set.of(), findings);
+        Map<String, Directive> maps = Maps.of(level);
+        Map<String, Directive> logFormats = AccessLog.formats(level);
+        Limits limits = new Limits(zones(), findings);
+        Frontend.Site site =
+                new Frontend.Site(backends, maps, logFormats, limits, users, files, findings);
+        List<Section> sections = new ArrayList<>();
+        for (Shared shared : shared(servers())) {
+            String name = shared.binds().getFirst().address().replaceAll("[^A-Za-z0-9_.:-]", "");
+            Frontend frontend =
+                    new Frontend(
+                            "nginx" + (name.startsWith(":") ? "" : "-") + name,
+                            shared.servers(),
+                            shared.fallback(),
+                            site);
+            List<List<String>> binds = new ArrayList<>();
+            for (Listen listen : shared.binds()) {
+                findings.each(() -> binds.add(binding.words(listen, shared.defaultFirst())));
+            }
+            sections.add(frontend.build(binds));
+        }
+        sections.addAll(backends.sections());
+        sections.addAll(limits.sections());
+        sections.addAll(users.sections());
+        return sections;
+    }
+
+    private Map<String, Directive> zones() {
+        Map<String, Directive> all = new HashMap<>();
+        for (Directive each : level.own()) {
+            if (each.is("limit_req_zone") || each.is("limit_conn_zone")) {
+                all.put(Limits.zone(each), each);
+            }
+        }
+        return all;
+    }
+
+    static Map<String, Upstream> upstreams(Level level, Findings findings) {
+        Map<String, Upstream> upstreams = new LinkedHashMap<>();
+        for (Directive each : level.own()) {
+            if (each.is("upstream")) {
+                findings.each(
+                        () -> {
+                            if (upstreams.containsKey(each.text(0))) {
+                                throw findings.refuse(
+                                        each.at(0),
+                                        "there is an upstream '%s' already".formatted(each.at(0)),
+                                        "give it another name");
+                            }
+                            upstreams.put(each.text(0), Upstream.read(each, findings));
+                        });
+            }
+        }
+        return upstreams;
+    }
+
+    private List<VirtualServer> servers() {
+        List<VirtualServer> servers = new ArrayList<>();
+        for (Directive each : level.own()) {
+            if (each.is("server")) {
+                findings.each(() -> servers.add(server(each, servers.size() + 1)));
+            }
+        }
+        return servers;
+    }
+
+    private VirtualServer server(Directive block, int number) throws Refusal {
+        Level inside = level.inside(block);
+        List<HostName> names = new ArrayList<>();
+        List<Listen> listens = new ArrayList<>();
+        List<Location> places = new ArrayList<>();
+        String first = "";
+        for (Directive each : block.inside()) {
+            switch (each.name().text()) {
+                case "server_name" -> {
+                    first = first.isEmpty() ? each.text(0) : first;
+                    each.arguments().forEach(word -> names.addAll(HostName.of(word)));
+                }
+                case "listen" -> listens.add(Listen.read(each, findings));
+                case "location" -> findings.each(() -> places.add(location(each, inside)));
+                default -> {}
+            }
+        }
+        if (listens.isEmpty()) {
+            listens.add(Listen.standard(block.name()));
+        }
+        return new VirtualServer(number, block.name(), inside, first, names, listens, places);
+    }
+
+    private Location location(Directive block, Level around) throws Refusal {
+        Level inside = around.inside(block);
+        List<Location> nested = new ArrayList<>();
+        for (Directive each : block.inside()) {
+            if (each.is("location")
+                    && (each.text(0).startsWith("@") || block.text(0).startsWith("@"))) {
+                throw findings.refuse(
+                        each.at(0), "named locations are not nested", "write it in the server");
+            } else if (each.is("location")) {
+                nested.add(location(each, inside));
+            }
+        }
+        return Location.read(block, ++locations, inside, nested, findings);
+    }
+
+    /** Addresses with the same servers. */
+    private record Shared(List<Listen> binds, List<VirtualServer> servers, VirtualServer fallback) {
+
+        /**
+         * The default server has the certificate for unknown names, and says what may be agreed on.
+         */
+        List<VirtualServer> defaultFirst() {
+            return servers.stream()
+                    .sorted(Comparator.comparing(each -> each.number() != fallback.number()))
+                    .toList();
+        }
+    }
+
+    private static List<Shared> shared(List<VirtualServer> servers) {
+        Map<String, List<VirtualServer>> byAddress = new LinkedHashMap<>();
+        Map<String, Listen> binds = new HashMap<>();
+        Map<String, VirtualServer> fallbacks = new HashMap<>();
+        for (VirtualServer server : servers) {
+            for (Listen listen : server.listens()) {
+                byAddress.computeIfAbsent(listen.address(), _ -> new ArrayList<>()).add(server);
+                binds.merge(listen.address(), listen, Listen::with);
+                if (listen.isDefault()) {
+                    fallbacks.put(listen.address(), server);
+                }
+            }
+        }
+        Map<List<Object>, Shared> groups = new LinkedHashMap<>();
+        byAddress.forEach(
+                (address, those) -> {
+                    VirtualServer fallback = fallbacks.getOrDefault(address, those.getFirst());
+                    groups.computeIfAbsent(
+                                    List.of(those, fallback),
+                                    _ -> new Shared(new ArrayList<>(), those, fallback))
+                            .binds()
+                            .add(binds.get(address));
+                });
+        return List.copyOf(groups.values());
+    }
+}

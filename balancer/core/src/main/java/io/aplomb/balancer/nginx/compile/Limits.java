@@ -1,0 +1,175 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * {@code limit_req} and {@code limit_conn}, as stick tables.
+ *
+ * <p>With a rate of R a second and a burst of B, nginx lets B + 1 requests pass at once and then
+ * one each 1/R seconds. Here B + 1 may pass in any (B + 1)/R seconds, which is the same on average.
+ * Only requests that passed count, so that a client who goes on too fast still gets its share.
+ */
+final class Limits {
+
+    private static final Pattern RATE = Pattern.compile("rate=(\\d{1,6})r/([sm])");
+    private static final String ZONE = "zone=";
+    private static final String BURST = "burst=";
+
+    /** What a request can be counted by at a time. */
+    private static final int COUNTERS = 3;
+
+    private static final int MANY = 1_000_000;
+
+    /**
+     * For rates of a request a millisecond and more. Tables count in whole milliseconds, which
+     * costs one of them in each period: half the rate in the shortest, a twentieth in this.
+     */
+    private static final long SHORTEST_PERIOD_MS = 20;
+
+    private final Map<String, Directive> zones;
+    private final Findings findings;
+    private final Map<String, Section> tables = new LinkedHashMap<>();
+
+    /**
+     * @param zones {@code limit_req_zone} and {@code limit_conn_zone} lines by name of the zone
+     */
+    Limits(Map<String, Directive> zones, Findings findings) {
+        this.zones = zones;
+        this.findings = findings;
+    }
+
+    /** The name of the zone a line defines or uses. */
+    static String zone(Directive line) {
+        return line.arguments().stream()
+                .map(Word::text)
+                .filter(text -> text.startsWith(ZONE))
+                .map(text -> text.substring(ZONE.length()).replaceFirst(":.*", ""))
+                .findFirst()
+                .orElse(line.text(0));
+    }
+
+    /** The tables that the rules written so far count in. */
+    List<Section> sections() {
+        return List.copyOf(tables.values());
+    }
+
+    void write(Level level, Guard guard, Text text, SectionDraft rules, Answers answers)
+            throws Refusal {
+        int counter = 0;
+        for (Directive line : level.all("limit_req")) {
+            int burst = burst(line);
+            Directive zone = zone(line, counter);
+            String table = "limit-%s-%d".formatted(zone(line), burst);
+            Window window = window(burst + 1, zone);
+            long periodMs = window.periodMs();
+            table(zone, table, periodMs, "gpc0,gpc0_rate(" + periodMs + "ms)");
+            Guard here = track(zone, counter, table, guard, text, rules);
+            String passed = "sc%d_gpc0_rate(%s)".formatted(counter, table);
+            answers.error(
+                    level,
+                    here.and(passed, "ge", "" + window.requests()),
+                    line.at(0),
+                    status(level, "limit_req_status"));
+            rules.add(here, line.at(0), "http-request", "sc-inc-gpc0(" + counter + ")");
+            counter++;
+        }
+        for (Directive line : level.all("limit_conn")) {
+            int most = Quantities.number(line.at(1), line.text(1), 1, MANY, findings);
+            Directive zone = zone(line, counter);
+            String table = "limit-" + zone(line);
+            table(zone, table, 60_000, "conn_cur");
+            Guard here = track(zone, counter, table, guard, text, rules);
+            String open = "sc%d_conn_cur(%s)".formatted(counter, table);
+            answers.error(
+                    level,
+                    here.and(open, "gt", "" + most),
+                    line.at(0),
+                    status(level, "limit_conn_status"));
+            counter++;
+        }
+    }
+
+    private Directive zone(Directive line, int counter) throws Refusal {
+        if (counter == COUNTERS) {
+            throw findings.refuse(
+                    line.name(), "more than three limits for one request", "join some of them");
+        }
+        Directive zone = zones.get(zone(line));
+        if (zone == null) {
+            throw findings.unknown(line.at(0), "zone", zone(line), zones.keySet());
+        }
+        return zone;
+    }
+
+    private void table(Directive zone, String name, long periodMs, String stored) {
+        SectionDraft section = new SectionDraft(SectionKind.BACKEND, zone.at(0), name);
+        section.add(
+                zone.at(0),
+                "stick-table",
+                "type",
+                "string",
+                "len",
+                "128",
+                "size",
+                "100k",
+                "expire",
+                periodMs + "ms",
+                "store",
+                stored);
+        tables.computeIfAbsent(name, _ -> section.build());
+    }
+
+    /** Counts the request by the key of the zone; one without a key is not limited. */
+    private static Guard track(
+            Directive zone, int counter, String table, Guard guard, Text text, SectionDraft rules)
+            throws Refusal {
+        Word at = zone.at(0);
+        String key = "txn.limit_key" + counter;
+        rules.add(guard, at, "http-request", "set-var-fmt(" + key + ")", text.format(at));
+        Guard here = guard.and("var(" + key + ")", "-m", "len", "gt", "0");
+        String track = "track-sc" + counter;
+        rules.add(here, at, "http-request", track, "var(" + key + ")", "table", table);
+        return here;
+    }
+
+    private int burst(Directive line) throws Refusal {
+        for (Word word : line.arguments()) {
+            if (word.text().startsWith(BURST)) {
+                String number = word.text().substring(BURST.length());
+                return Quantities.number(word, number, 0, MANY, findings);
+            }
+        }
+        return 0;
+    }
+
+    /** So many may pass in any such time. */
+    private record Window(long requests, long periodMs) {}
+
+    private Window window(int requests, Directive zone) throws Refusal {
+        Word last = zone.arguments().getLast();
+        Matcher rate = RATE.matcher(last.text());
+        if (!rate.matches() || Integer.parseInt(rate.group(1)) == 0) {
+            throw findings.refuse(last, "a rate is missing", "write such as rate=10r/s");
+        }
+        long unitMs = rate.group(2).equals("s") ? 1_000 : 60_000;
+        long perUnit = Integer.parseInt(rate.group(1));
+        long periodMs = requests * unitMs / perUnit;
+        return perUnit >= unitMs && periodMs < SHORTEST_PERIOD_MS
+                ? new Window(perUnit * SHORTEST_PERIOD_MS / unitMs, SHORTEST_PERIOD_MS)
+                : new Window(requests, periodMs);
+    }
+
+    private int status(Level level, String name) throws Refusal {
+        Word word = level.value(name).orElse(null);
+        return word == null ? 503 : Quantities.number(word, word.text(), 400, 599, findings);
+    }
+}

@@ -1,0 +1,122 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A {@code listen} line.
+ *
+ * @param address in HAProxy's form: {@code *:80}, {@code 127.0.0.1:80}, {@code [::]:80}, {@code
+ *     unix@/path}
+ * @param options further words of the {@code bind} line
+ */
+record Listen(
+        Word at,
+        String address,
+        boolean isDefault,
+        boolean tls,
+        boolean http2,
+        List<String> options) {
+
+    private static final List<String> KNOWN =
+            List.of(
+                    "default_server",
+                    "ssl",
+                    "http2",
+                    "proxy_protocol",
+                    "reuseport",
+                    "bind",
+                    "deferred",
+                    "backlog=",
+                    "ipv6only=",
+                    "fastopen=",
+                    "so_keepalive=",
+                    "rcvbuf=",
+                    "sndbuf=",
+                    "setfib=",
+                    "accept_filter=");
+
+    Listen {
+        options = List.copyOf(options);
+    }
+
+    /** What a server without {@code listen} has. */
+    static Listen standard(Word at) {
+        return new Listen(at, "*:80", false, false, false, List.of());
+    }
+
+    boolean hasProxyHeader() {
+        return options.contains("accept-proxy");
+    }
+
+    /** An address has what any server asks for there. */
+    Listen with(Listen other) {
+        List<String> all = new ArrayList<>(options);
+        other.options.stream().filter(option -> !all.contains(option)).forEach(all::add);
+        return new Listen(
+                at,
+                address,
+                isDefault || other.isDefault,
+                tls || other.tls,
+                http2 || other.http2,
+                all);
+    }
+
+    static Listen read(Directive directive, Findings findings) throws Refusal {
+        Word first = directive.at(0);
+        String address = address(first, findings);
+        List<String> options = new ArrayList<>();
+        boolean v6 = address.startsWith("[");
+        if (v6 && directive.arguments().stream().noneMatch(word -> word.is("ipv6only=off"))) {
+            options.add("v6only");
+        }
+        boolean isDefault = false;
+        boolean tls = false;
+        boolean http2 = false;
+        for (Word word : directive.arguments().subList(1, directive.arguments().size())) {
+            String name = word.text().substring(0, word.text().indexOf('=') + 1);
+            String value = word.text().substring(name.length());
+            switch (name.isEmpty() ? value : name) {
+                case "default_server", "default" -> isDefault = true;
+                case "ssl" -> tls = true;
+                case "http2" -> http2 = true;
+                case "proxy_protocol" -> options.add("accept-proxy");
+                case "deferred" -> options.add("defer-accept");
+                case "backlog=" -> options.addAll(List.of("backlog", value));
+                case "fastopen=" -> options.add("tfo");
+                // One program, whose event loops share the port anyway.
+                case "reuseport", "bind", "ipv6only=" -> {}
+                case "so_keepalive=", "rcvbuf=", "sndbuf=", "setfib=", "accept_filter=" ->
+                        findings.notice(
+                                word, "'%s' has no effect: the system decides".formatted(word));
+                case "udp", "quic" ->
+                        throw findings.refuse(
+                                word,
+                                "only TCP is served",
+                                "remove this line; a virtual_server of keepalived.conf balances UDP");
+                default -> throw findings.unknown(word, "parameter of listen", value, KNOWN);
+            }
+        }
+        return new Listen(first, address, isDefault, tls, http2, options);
+    }
+
+    private static String address(Word word, Findings findings) throws Refusal {
+        String text = word.text();
+        if (text.startsWith("unix:")) {
+            return "unix@" + text.substring(5);
+        }
+        if (text.matches("\\d+")) {
+            return "*:" + Quantities.number(word, text, 1, 65_535, findings);
+        }
+        int colon = text.lastIndexOf(':');
+        boolean port = colon >= 0 && !text.endsWith("]");
+        if (port) {
+            Quantities.number(word, text.substring(colon + 1), 1, 65_535, findings);
+        }
+        String whole = port ? text : text + ":80";
+        return whole.startsWith("0.0.0.0:") ? "*" + whole.substring(7) : whole;
+    }
+}

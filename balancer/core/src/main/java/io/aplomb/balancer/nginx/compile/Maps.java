@@ -1,0 +1,176 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code map} and {@code geo}: rules that give a variable its value, the first that fits. */
+final class Maps {
+
+    private static final Pattern NETWORK = Pattern.compile("[0-9a-fA-F.:]+(?:/([0-9]{1,3}))?");
+    private static final int ADDRESS_BITS = 128;
+
+    /** What {@code geo} looks up for a text that is no address. */
+    private static final String NO_ADDRESS = "255.255.255.255";
+
+    private final SectionDraft rules;
+    private final List<String> phase;
+    private final Findings findings;
+
+    /**
+     * @param phase the words that the rules begin with
+     */
+    Maps(SectionDraft rules, List<String> phase, Findings findings) {
+        this.rules = rules;
+        this.phase = phase;
+        this.findings = findings;
+    }
+
+    /** The blocks by the names of the variables they make. */
+    static Map<String, Directive> of(Level level) {
+        Map<String, Directive> all = new HashMap<>();
+        for (Directive each : level.own()) {
+            if (each.is("map") || each.is("geo")) {
+                all.put(each.arguments().getLast().text().replace("$", ""), each);
+            }
+        }
+        return all;
+    }
+
+    /** The lines that have a value; the others are parameters such as {@code hostnames}. */
+    static List<Directive> entries(Directive block) {
+        return block.inside().stream().filter(each -> !each.arguments().isEmpty()).toList();
+    }
+
+    /**
+     * @param place where the variable is kept
+     * @param late variables of {@code set}, which have no value yet when these rules run
+     */
+    void write(Directive block, String place, Text text, Set<String> late) throws Refusal {
+        Word source = block.at(0);
+        demandEarly(source, text, late);
+        for (Directive entry : entries(block)) {
+            demandEarly(entry.at(0), text, late);
+        }
+        boolean ofClient = block.arguments().size() == 1;
+        set(Guard.ALWAYS, source, place + ".from", ofClient ? "%[src]" : text.format(source));
+        String from = "var(" + place + ".from)";
+        if (block.is("geo") && !ofClient) {
+            Guard noAddress = Guard.ALWAYS.andNot(from, "-m", "ip", "0.0.0.0/0", "::/0");
+            set(noAddress, source, place + ".from", NO_ADDRESS);
+        }
+        Guard open = Guard.ALWAYS.andNot("var(" + place + ")", "-m", "found");
+        List<Key> keys = block.is("geo") ? networks(block, from) : keys(block, from);
+        keys.sort(Comparator.comparing(Key::rank).thenComparingInt(key -> -key.length()));
+        for (Key key : keys) {
+            String format = text.with(key.captures()).format(key.value());
+            // nginx tries no expression on an empty text.
+            Guard due =
+                    key.rank() == HostName.Rank.EXPRESSION
+                            ? open.andNot(from, "-m", "len", "0")
+                            : open;
+            set(due.and(key.match().toArray(String[]::new)), key.value(), place, format);
+        }
+        for (Directive entry : entries(block)) {
+            if (entry.is("default")) {
+                set(open, entry.at(0), place, text.format(entry.at(0)));
+            }
+        }
+    }
+
+    private void demandEarly(Word word, Text text, Set<String> late) throws Refusal {
+        for (Matcher used = Text.variablesIn(word.text()); used.find(); ) {
+            if (late.contains(Text.name(used)) && text.variables().map(Text.name(used)).isEmpty()) {
+                throw findings.refuse(
+                        word,
+                        "a map is looked at before any 'set'",
+                        "map what the variable is set from, or use 'if'");
+            }
+        }
+    }
+
+    /** Keys are tried in the order of the names of servers. */
+    private record Key(
+            HostName.Rank rank,
+            int length,
+            List<String> match,
+            Map<String, String> captures,
+            Word value) {}
+
+    private static List<Key> keys(Directive block, String from) {
+        boolean hosts = block.inside().stream().anyMatch(each -> each.is("hostnames"));
+        List<Key> keys = new ArrayList<>();
+        for (Directive entry : entries(block)) {
+            String key = entry.name().text();
+            if (entry.is("default")) {
+                continue;
+            }
+            if (key.startsWith("~")) {
+                boolean anyCase = key.startsWith("~*");
+                String expression = key.substring(anyCase ? 2 : 1);
+                List<String> match = List.of(Guard.expression(from, expression, anyCase));
+                keys.add(
+                        new Key(
+                                HostName.Rank.EXPRESSION,
+                                0,
+                                match,
+                                Captures.of(from, expression, anyCase),
+                                entry.at(0)));
+            } else if (hosts && !key.isEmpty()) {
+                for (HostName name : HostName.of(entry.name())) {
+                    List<String> match = new ArrayList<>(List.of(from + ",lower"));
+                    match.addAll(name.words());
+                    keys.add(new Key(name.rank(), name.length(), match, Map.of(), entry.at(0)));
+                }
+            } else {
+                List<String> match =
+                        key.isEmpty()
+                                ? List.of(from, "-m", "len", "0")
+                                : List.of(from, "-m", "str", "-i", "--", unmasked(key));
+                keys.add(new Key(HostName.Rank.EXACT, 0, match, Map.of(), entry.at(0)));
+            }
+        }
+        return keys;
+    }
+
+    /** The narrowest network counts. */
+    private List<Key> networks(Directive block, String from) throws Refusal {
+        List<Key> keys = new ArrayList<>();
+        for (Directive entry : block.inside()) {
+            Matcher network = NETWORK.matcher(entry.name().text());
+            if (network.matches() && entry.arguments().size() == 1) {
+                int bits =
+                        network.group(1) == null
+                                ? ADDRESS_BITS
+                                : Integer.parseInt(network.group(1));
+                List<String> match = List.of(Access.isIn(from, entry.name()));
+                keys.add(new Key(HostName.Rank.EXACT, bits, match, Map.of(), entry.at(0)));
+            } else if (!entry.is("default")) {
+                throw findings.refuse(
+                        entry.name(),
+                        "only networks and 'default' are available here",
+                        "write such as: 10.0.0.0/8 1;");
+            }
+        }
+        return keys;
+    }
+
+    /** A backslash keeps a word from being taken for one with a meaning. */
+    private static String unmasked(String key) {
+        return key.startsWith("\\") ? key.substring(1) : key;
+    }
+
+    private void set(Guard guard, Word at, String place, String format) {
+        List<String> words = new ArrayList<>(phase);
+        words.addAll(List.of("set-var-fmt(" + place + ")", format));
+        rules.add(guard, at, words.toArray(String[]::new));
+    }
+}

@@ -1,0 +1,107 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * {@code mirror}. A copy is made of the request as its own server gets it; the rules of a backend
+ * of its own undo that, then do what the mirror's location says.
+ */
+final class Mirroring {
+
+    /** nginx's default of {@code client_max_body_size}. */
+    private static final String MAX_BODY = "1m";
+
+    private static final Set<String> DECIDING = Set.of("if", "return", "rewrite", "set");
+
+    private final SectionDraft rules;
+    private final Backends backends;
+    private final Findings findings;
+
+    Mirroring(SectionDraft rules, Backends backends, Findings findings) {
+        this.rules = rules;
+        this.backends = backends;
+        this.findings = findings;
+    }
+
+    void write(VirtualServer server, Location location, Guard guard, Text text) throws Refusal {
+        List<Directive> lines = location.level().all("mirror");
+        if (lines.isEmpty() || lines.getFirst().at(0).is("off") || location.pass().isEmpty()) {
+            return;
+        }
+        for (Directive line : lines) {
+            write(line.at(0), named(line.at(0), server), location, guard, text);
+        }
+    }
+
+    private void write(Word uri, Location mirror, Location location, Guard guard, Text text)
+            throws Refusal {
+        Word address = mirror.pass().orElseThrow().at(0);
+        SectionDraft copy = new SectionDraft(SectionKind.BACKEND, uri, "copy");
+        restoreHeaders(location, copy, text);
+        copy.add(uri, "http-request", "set-var-fmt(txn.uri)", Text.literal(uri.text()));
+        if (address.text().endsWith("$request_uri")) {
+            copy.add(uri, "http-request", "set-pathq", text.format(uri, "$request_uri"));
+        } else {
+            copy.add(uri, "http-request", "set-path", Text.literal(uri.text()));
+        }
+        Passing.Target target =
+                new Passing(copy, copy, backends, findings)
+                        .prepare(mirror, address, address.text(), Guard.ALWAYS, text);
+        String backend = backends.forCopies(target.upstream(), target.treatment(), copy);
+        if (location.level().isOn("mirror_request_body", true)) {
+            rules.add(guard, uri, "http-request", "mirror", backend, "max-body", MAX_BODY);
+        } else {
+            rules.add(guard, uri, "http-request", "mirror", backend, "no-body");
+        }
+    }
+
+    private Location named(Word uri, VirtualServer server) throws Refusal {
+        Location mirror =
+                server.allLocations().stream()
+                        .filter(each -> !each.kind().isExpression() && uri.is(each.pattern()))
+                        .min(Comparator.comparing(Location::kind))
+                        .filter(each -> each.pass().isPresent())
+                        .orElseThrow(
+                                () ->
+                                        findings.refuse(
+                                                uri,
+                                                "no location of this name passes requests on",
+                                                "write: location = %s { internal; proxy_pass http://NAME$request_uri; }"
+                                                        .formatted(uri.text())));
+        for (Directive each : mirror.level().own()) {
+            if (DECIDING.contains(each.name().text())) {
+                throw findings.refuse(
+                        each.name(),
+                        "the location of a mirror only passes copies on",
+                        "to choose among requests, write it as haproxy.cfg: http-request mirror NAME if ...");
+            }
+        }
+        return mirror;
+    }
+
+    /** What is set for the real servers, a secret perhaps, is not for the mirror. */
+    private static void restoreHeaders(Location location, SectionDraft copy, Text text)
+            throws Refusal {
+        for (Directive header : location.level().all("proxy_set_header")) {
+            Word name = header.at(0);
+            String received =
+                    text.format(
+                            name,
+                            "$http_" + name.text().toLowerCase(Locale.ROOT).replace('-', '_'));
+            copy.add(name, "http-request", "set-header", name.text(), received);
+            copy.add(
+                    Guard.ALWAYS.and("req.fhdr(" + name.text() + ")", "-m", "len", "0"),
+                    name,
+                    "http-request",
+                    "del-header",
+                    name.text());
+        }
+    }
+}

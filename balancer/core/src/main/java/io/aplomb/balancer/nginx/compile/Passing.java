@@ -1,0 +1,206 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@code proxy_pass} and what goes with it: the path and headers that servers see. */
+final class Passing {
+
+    /** Scheme, then a unix socket or a host, then what follows. */
+    private static final Pattern ADDRESS =
+            Pattern.compile("(https?)://(unix:[^:]+:?|\\[[^\\]]*](?::\\d+)?|[^/?$]*)(.*)");
+
+    private static final Pattern WHOLE_VARIABLE = Pattern.compile("(https?)://\\$\\{?(\\w+)}?(.*)");
+
+    private final SectionDraft rules;
+    private final SectionDraft answers;
+    private final Backends backends;
+    private final AnswerRewrites rewrites;
+    private final Findings findings;
+
+    /**
+     * @param rules for requests
+     * @param answers for responses
+     */
+    Passing(SectionDraft rules, SectionDraft answers, Backends backends, Findings findings) {
+        this.rules = rules;
+        this.answers = answers;
+        this.backends = backends;
+        this.rewrites = new AnswerRewrites(answers, findings);
+        this.findings = findings;
+    }
+
+    void write(Location location, Directive pass, Guard guard, Text around) throws Refusal {
+        Word at = pass.at(0);
+        List<Destinations.One> known = Destinations.of(at, location.level(), guard, around);
+        if (known.isEmpty()) {
+            byVariable(location, at, guard, around);
+        }
+        for (Destinations.One each : known) {
+            Target target = prepare(location, at, each.address(), each.guard(), around);
+            rules.add(
+                    each.guard(),
+                    at,
+                    "use_backend",
+                    backends.use(target.upstream(), target.treatment()));
+            if (!Text.hasVariables(at.text())) {
+                rewrites.ownAddress(
+                        location,
+                        target.address().group(),
+                        target.address().group(3),
+                        guard,
+                        target.text());
+            }
+            rewrites.write(location.level(), each.guard(), target.text());
+        }
+    }
+
+    /** Where a location passes its requests. */
+    record Target(Upstream upstream, Treatment treatment, Matcher address, Text text) {}
+
+    /** Writes the rules that give a request the form which the servers at an address see. */
+    Target prepare(Location location, Word at, String written, Guard guard, Text around)
+            throws Refusal {
+        Matcher address = ADDRESS.matcher(written);
+        if (!address.matches()) {
+            throw findings.refuse(
+                    at,
+                    "'%s' is not an address to pass requests to".formatted(written),
+                    "write such as http://NAME or http://10.0.0.1:8080/path/");
+        }
+        boolean tls = address.group(1).equals("https");
+        String host = address.group(2);
+        String socket = host.startsWith("unix:") && host.endsWith(":") ? cutLast(host) : host;
+        Upstream upstream = backends.named(at, socket, tls ? 443 : 80);
+        String port =
+                host.matches(".*:\\d+")
+                        ? host.substring(host.lastIndexOf(':') + 1)
+                        : tls ? "443" : "80";
+        if (Text.hasVariables(at.text()) && !backends.upstreams().containsKey(host)) {
+            upstream = backends.lookedUp(upstream, location.level());
+        }
+        String named = host.startsWith("unix:") ? "localhost" : host;
+        Text text = around.with(Map.of("proxy_host", named, "proxy_port", port));
+        headers(location.level(), at, guard, text);
+        ofServers(location.level(), at, guard);
+        if (upstream.hashKey() != null) {
+            String key = text.format(upstream.hashKey());
+            rules.add(guard, at, "http-request", "set-var-fmt(txn.hash_key)", key);
+        }
+        // Last, since $args is the query that the client sent.
+        path(location, at, address.group(3), guard, text);
+        return new Target(
+                upstream, Treatment.ofLocation(location.level(), tls, findings), address, text);
+    }
+
+    private static String cutLast(String text) {
+        return text.substring(0, text.length() - 1);
+    }
+
+    /** The variable names an upstream; all of them are made ready. */
+    private void byVariable(Location location, Word at, Guard guard, Text around) throws Refusal {
+        Matcher address = WHOLE_VARIABLE.matcher(at.text());
+        if (!address.matches()
+                || address.group(3).startsWith(":")
+                || backends.upstreams().isEmpty()) {
+            throw findings.refuse(
+                    at,
+                    "servers are not looked up by name for each request",
+                    "have the variable name an upstream, or name the server here");
+        }
+        boolean tls = address.group(1).equals("https");
+        Treatment treatment = Treatment.ofLocation(location.level(), tls, findings);
+        String suffix = backends.useAll(treatment);
+        String name = around.format(at, "${" + address.group(2) + "}");
+        Text text = around.with(Map.of("proxy_host", name));
+        headers(location.level(), at, guard, text);
+        path(location, at, address.group(3), guard, text);
+        ofServers(location.level(), at, guard);
+        rules.add(guard, at, "use_backend", name + suffix);
+        rewrites.write(location.level(), guard, text);
+    }
+
+    /** Without a path the request's own goes on, else the location's part of it is replaced. */
+    private void path(Location location, Word at, String given, Guard guard, Text text)
+            throws Refusal {
+        if (given.isEmpty()) {
+            return;
+        }
+        if (Text.hasVariables(at.text())) {
+            rules.add(guard, at, "http-request", "set-pathq", text.format(at, given));
+            return;
+        }
+        if (location.kind().isExpression() || location.kind() == Location.Kind.NAMED) {
+            throw findings.refuse(
+                    at,
+                    "a path cannot replace what an expression or a name stands for",
+                    "leave '%s' out, or use rewrite ... break".formatted(given));
+        }
+        int length = location.pattern().length();
+        String rest = "%[" + Variables.URI + ",bytes(" + length + "),path_enc]";
+        // A path that the location has changed itself goes on whole.
+        Guard unchanged =
+                Rewriting.mayChangePath(location)
+                        ? guard.andNot(Rewriting.OWN_PATH, "-m", "found")
+                        : guard;
+        rules.add(unchanged, at, "http-request", "set-path", Text.literal(given) + rest);
+    }
+
+    /** How long servers may be silent, and what clients do not see of their answers. */
+    private void ofServers(Level level, Word at, Guard guard) throws Refusal {
+        if (level.value("proxy_read_timeout").isPresent()) {
+            String ms = "int(" + level.timeMs("proxy_read_timeout", 0, findings) + ")";
+            rules.add(guard, at, "http-request", "set-var(txn.read_timeout)", ms);
+        }
+        for (Directive each : level.all("proxy_hide_header")) {
+            answers.add(guard, each.at(0), "http-response", "del-header", each.text(0));
+        }
+    }
+
+    private void headers(Level level, Word at, Guard guard, Text text) throws Refusal {
+        List<Directive> given = level.all("proxy_set_header");
+        if (given.stream().noneMatch(header -> isNamed(header, "host"))) {
+            rules.add(
+                    guard,
+                    at,
+                    "http-request",
+                    "set-header",
+                    "Host",
+                    text.format(at, "$proxy_host"));
+        }
+        if (given.stream().noneMatch(header -> isNamed(header, "upgrade"))) {
+            rules.add(guard, at, "http-request", "del-header", "Upgrade");
+        }
+        for (Directive header : given) {
+            // Whether connections stay open is agreed between neighbours (RFC 9110 section 7.6.1).
+            if (!isNamed(header, "connection")) {
+                findings.each(() -> header(header, guard, text));
+            }
+        }
+    }
+
+    private void header(Directive header, Guard guard, Text text) throws Refusal {
+        String name = header.text(0);
+        Word value = header.at(1);
+        if (value.text().isEmpty()) {
+            rules.add(guard, value, "http-request", "del-header", name);
+            return;
+        }
+        rules.add(guard, value, "http-request", "set-header", name, text.format(value));
+        if (Text.hasVariables(value.text())) {
+            // nginx sends no header without a value.
+            Guard empty = guard.and("req.fhdr(" + name + ")", "-m", "len", "0");
+            rules.add(empty, value, "http-request", "del-header", name);
+        }
+    }
+
+    private static boolean isNamed(Directive header, String name) {
+        return header.text(0).toLowerCase(Locale.ROOT).equals(name);
+    }
+}

@@ -1,0 +1,80 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Times, sizes and numbers as nginx writes them (its manual, "Configuration file measurement
+ * units").
+ */
+final class Quantities {
+
+    private static final Pattern PART = Pattern.compile("(\\d{1,9})(ms|[smhdwMy]?) ?");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,12})([kKmMgG]?)");
+
+    private Quantities() {}
+
+    /** {@code 30}, {@code 500ms}, {@code 1m30s}; a bare number is seconds. */
+    static long timeMs(Word word, Findings findings) throws Refusal {
+        Matcher part = PART.matcher(word.text());
+        long totalMs = 0;
+        int end = 0;
+        while (part.find() && part.start() == end) {
+            totalMs += Long.parseLong(part.group(1)) * unitMs(part.group(2));
+            end = part.end();
+        }
+        if (end == 0 || end < word.text().length()) {
+            throw findings.refuse(
+                    word,
+                    "'%s' is not a time".formatted(word.text()),
+                    "write such as 30s or 1m30s");
+        }
+        return totalMs;
+    }
+
+    private static long unitMs(String unit) {
+        return switch (unit) {
+            case "ms" -> 1;
+            case "m" -> 60_000;
+            case "h" -> 3_600_000;
+            case "d" -> 86_400_000;
+            case "w" -> 7 * 86_400_000L;
+            case "M" -> 30 * 86_400_000L;
+            case "y" -> 365 * 86_400_000L;
+            default -> 1_000;
+        };
+    }
+
+    /** {@code 512}, {@code 10k}, {@code 1m}, {@code 2g}. */
+    static long bytes(Word word, Findings findings) throws Refusal {
+        Matcher size = SIZE.matcher(word.text());
+        if (!size.matches()) {
+            throw findings.refuse(
+                    word, "'%s' is not a size".formatted(word.text()), "write such as 10k or 1m");
+        }
+        long number = Long.parseLong(size.group(1));
+        return switch (size.group(2)) {
+            case "k", "K" -> number << 10;
+            case "m", "M" -> number << 20;
+            case "g", "G" -> number << 30;
+            default -> number;
+        };
+    }
+
+    static int number(Word at, String text, int least, int most, Findings findings) throws Refusal {
+        try {
+            int number = Integer.parseInt(text);
+            if (number >= least && number <= most) {
+                return number;
+            }
+        } catch (NumberFormatException _) {
+            // Said below.
+        }
+        throw findings.refuse(
+                at,
+                "'%s' is not a number from %d to %d".formatted(text, least, most),
+                "write digits only");
+    }
+}

@@ -1,0 +1,302 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The directives that nginx runs in their order before anything else of a block: {@code return},
+ * {@code rewrite}, {@code set}, {@code if}, {@code break}.
+ */
+final class Rewriting {
+
+    /** Set when the path has changed so that its location is to be looked for again. */
+    static final String MOVED = "var(txn.moved)";
+
+    /** How often that has been done. */
+    static final String ROUND = "var(txn.round)";
+
+    /** The number of the last {@code if} of the location that held; its directives count. */
+    static final String BRANCH = "var(txn.branch)";
+
+    /** Set when {@code break} ended a location's directives after the path was changed. */
+    static final String OWN_PATH = "var(txn.own_path)";
+
+    private static final Set<String> OF_CONTENT = Set.of("add_header", "expires", "proxy_pass");
+    private static final List<String> FLAGS = List.of("last", "break", "redirect", "permanent");
+
+    private final SectionDraft rules;
+    private final Variables variables;
+    private final Answers answers;
+    private final Findings findings;
+    private final Map<Directive, Integer> numbers = new HashMap<>();
+    private boolean changes;
+
+    Rewriting(SectionDraft rules, Variables variables, Answers answers, Findings findings) {
+        this.rules = rules;
+        this.variables = variables;
+        this.answers = answers;
+        this.findings = findings;
+    }
+
+    void ofServer(Level level, Guard guard, Text text) {
+        run(level.own(), new Site(level, guard, text, "txn.stop_server", false));
+    }
+
+    void ofLocation(Location location, Guard guard, Text text) {
+        Level level = location.level();
+        if (location.kind().isExpression() && mayChangePath(location)) {
+            rules.add(guard, location.at(), "http-request", "set-var(txn.matched)", Variables.URI);
+        }
+        run(level.own(), new Site(level, guard, text, "txn.stop_location", true));
+    }
+
+    /** Whether any rule written so far changes a path. */
+    boolean hasChanges() {
+        return changes;
+    }
+
+    /** The text with the groups of a location's expression, in the path that it matched. */
+    static Text inside(Location location, Text around) {
+        if (!location.kind().isExpression()) {
+            return around;
+        }
+        String path = mayChangePath(location) ? "var(txn.matched)" : Variables.URI;
+        return around.with(
+                Captures.of(
+                        path,
+                        location.pattern(),
+                        location.kind() == Location.Kind.EXPRESSION_ANY_CASE));
+    }
+
+    /** Forgets what the location did that a request has left. */
+    void beginAgain(Word at, Guard moved, int round) {
+        rules.add(moved, at, "http-request", "set-var(txn.round)", "int(" + round + ")");
+        for (String name : List.of("stop_location", "branch", "moved")) {
+            rules.add(moved, at, "http-request", "unset-var(txn." + name + ")");
+        }
+    }
+
+    /** Whether a location may change the path and have nginx look for a location once more. */
+    static boolean leadsElsewhere(Location location) {
+        return has(location, each -> changesPath(each) && !each.text(2).equals("break"));
+    }
+
+    static boolean mayChangePath(Location location) {
+        return has(location, Rewriting::changesPath);
+    }
+
+    private static boolean has(Location location, Predicate<Directive> wanted) {
+        return location.level().own().stream()
+                .flatMap(each -> each.is("if") ? each.inside().stream() : Stream.of(each))
+                .anyMatch(wanted);
+    }
+
+    private static boolean changesPath(Directive directive) {
+        return directive.is("rewrite")
+                && !directive.text(1).matches("(?:https?://|\\$scheme).*")
+                && !Set.of("redirect", "permanent").contains(directive.text(2));
+    }
+
+    /** The {@code if} blocks of a location that say something else of the answer than it does. */
+    static List<Directive> branches(Location location) {
+        return location.level().own().stream()
+                .filter(each -> each.is("if"))
+                .filter(
+                        each ->
+                                each.inside().stream()
+                                        .anyMatch(it -> OF_CONTENT.contains(it.name().text())))
+                .toList();
+    }
+
+    /** What {@link #BRANCH} is after that {@code if} held. */
+    int numberOf(Directive branch) {
+        return numbers.computeIfAbsent(branch, _ -> numbers.size() + 1);
+    }
+
+    /**
+     * @param stop set when the rest of the block's directives are to be passed over
+     */
+    private record Site(Level level, Guard guard, Text text, String stop, boolean inLocation) {
+        Site within(Guard inner) {
+            return new Site(level, inner, text, stop, inLocation);
+        }
+    }
+
+    private void run(List<Directive> directives, Site start) {
+        Site site = start;
+        for (Directive directive : directives) {
+            Site here = site;
+            findings.each(() -> write(directive, here));
+            if (mayStop(directive)) {
+                site = site.within(site.guard().andNot("var(" + site.stop() + ")", "-m", "found"));
+            }
+        }
+    }
+
+    private static boolean mayStop(Directive directive) {
+        return directive.is("break")
+                || (directive.is("rewrite") && directive.arguments().size() == 3)
+                || (directive.is("if") && directive.inside().stream().anyMatch(Rewriting::mayStop));
+    }
+
+    private void write(Directive directive, Site site) throws Refusal {
+        switch (directive.name().text()) {
+            case "return" -> answers.write(directive, site.level(), site.guard(), site.text());
+            case "rewrite" -> rewrite(directive, site);
+            case "set" -> set(directive, site);
+            case "break" -> {
+                if (site.inLocation()) {
+                    keep(directive.name(), site.guard().and(MOVED, "-m", "found"));
+                }
+                stop(directive.name(), site.guard(), site);
+            }
+            case "if" -> branch(directive, site);
+            default -> {}
+        }
+    }
+
+    /** The condition is looked at once: what is inside may change what it tests. */
+    private void branch(Directive block, Site site) throws Refusal {
+        Word at = block.name();
+        String number = "" + numberOf(block);
+        Conditions.Test test = Conditions.read(block, site.guard(), site.text(), rules, findings);
+        String held = site.inLocation() ? "txn.branch" : "txn.server_branch";
+        rules.add(test.guard(), at, "http-request", "set-var(" + held + ")", "int(" + number + ")");
+        Guard inside = site.guard().and("var(" + held + ")", "-m", "int", number);
+        run(
+                block.inside(),
+                new Site(
+                        site.level().inside(block),
+                        inside,
+                        test.text(),
+                        site.stop(),
+                        site.inLocation()));
+    }
+
+    private void keep(Word at, Guard changed) {
+        rules.add(changed, at, "http-request", "set-var(txn.own_path)", "int(1)");
+        rules.add(changed, at, "http-request", "unset-var(txn.moved)");
+    }
+
+    private void stop(Word at, Guard guard, Site site) {
+        rules.add(guard, at, "http-request", "set-var(" + site.stop() + ")", "int(1)");
+    }
+
+    private void set(Directive directive, Site site) throws Refusal {
+        Word name = directive.at(0);
+        if (!name.text().matches("\\$\\w+")) {
+            throw findings.refuse(name, "a variable begins with $", "write: set $name value;");
+        }
+        String format = site.text().format(directive.at(1));
+        String place = Variables.place(name.text().substring(1));
+        variables.define(name, name.text().substring(1));
+        rules.add(site.guard(), name, "http-request", "set-var-fmt(" + place + ")", format);
+    }
+
+    private void rewrite(Directive directive, Site site) throws Refusal {
+        Word expression = directive.at(0);
+        Word replacement = directive.at(1);
+        String flag = directive.text(2);
+        if (!flag.isEmpty() && !FLAGS.contains(flag)) {
+            throw findings.unknown(directive.at(2), "flag", flag, FLAGS);
+        }
+        Text text = withGroups(site, expression, "");
+        Text inQuery =
+                withGroups(
+                        site,
+                        expression,
+                        ",path_enc,regsub(&,%26,g),regsub(;,%3B,g),regsub('\\+',%2B,g)");
+        Guard matching = site.guard().and(Variables.URI, "-m", "reg", "--", expression.text());
+        if (!changesPath(directive)) {
+            int status = flag.equals("permanent") ? 301 : 302;
+            String plain = target(replacement, text, text);
+            String escaped =
+                    target(replacement, withGroups(site, expression, ",path_enc"), inQuery);
+            if (!escaped.equals(plain)) {
+                answers.redirect(
+                        encoded(matching, replacement), replacement, escaped, status, text);
+            }
+            answers.redirect(matching, replacement, plain, status, text);
+            return;
+        }
+        changes = true;
+        change(matching, replacement, text, inQuery);
+        Guard changed = Guard.ALWAYS.and("var(txn.next)", "-m", "found");
+        if (site.inLocation() && flag.equals("break")) {
+            keep(replacement, changed);
+        } else if (site.inLocation()) {
+            rules.add(changed, replacement, "http-request", "set-var(txn.moved)", "int(1)");
+        }
+        if (!flag.isEmpty()) {
+            stop(replacement, changed, site);
+        }
+        rules.add(replacement, "http-request", "unset-var(txn.next)");
+    }
+
+    private static Text withGroups(Site site, Word expression, String converters) {
+        return site.text().with(Captures.of(Variables.URI, expression.text(), false, converters));
+    }
+
+    /**
+     * Where the path came encoded, its groups are encoded again in a query or an address: else %26
+     * would begin a parameter of the client's choice.
+     */
+    private Guard encoded(Guard guard, Word at) throws Refusal {
+        return guard.and(variables.sample(at, "request_uri"), "-m", "reg", "^[^?]*[%+]");
+    }
+
+    private static String target(Word replacement, Text inPath, Text inQuery) throws Refusal {
+        String address = replacement.text();
+        String path = inPath.format(replacement, pathOf(replacement));
+        if (!address.contains("?")) {
+            return path + inQuery.format(replacement, "$is_args$args");
+        }
+        String query = query(replacement, inQuery);
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    private static String pathOf(Word replacement) {
+        return replacement.text().split("\\?", 2)[0];
+    }
+
+    /** What follows the first ?, and the request's own query unless that ends with a ?. */
+    private static String query(Word replacement, Text text) throws Refusal {
+        String address = replacement.text();
+        String given = address.substring(address.indexOf('?') + 1).replaceFirst("\\?$", "");
+        return text.format(replacement, given)
+                + (address.endsWith("?") ? "" : "%[query,regsub('^(.)','&\\1')]");
+    }
+
+    private void change(Guard matching, Word replacement, Text text, Text inQuery) throws Refusal {
+        String next = "var(txn.next)";
+        Guard changed = Guard.ALWAYS.and(next, "-m", "found");
+        String path = text.format(replacement, pathOf(replacement));
+        rules.add(matching, replacement, "http-request", "set-var-fmt(txn.next)", path);
+        if (replacement.text().contains("?")) {
+            String plain = query(replacement, text);
+            String escaped = query(replacement, inQuery);
+            String note = "set-var-fmt(txn.next_query)";
+            rules.add(changed, replacement, "http-request", note, plain);
+            if (!escaped.equals(plain)) {
+                rules.add(
+                        encoded(changed, replacement), replacement, "http-request", note, escaped);
+            }
+            rules.add(
+                    changed,
+                    replacement,
+                    "http-request",
+                    "set-pathq",
+                    "%[path]%[var(txn.next_query),regsub('^(.)','?\\1')]");
+        }
+        rules.add(changed, replacement, "http-request", "set-path", "%[" + next + ",path_enc]");
+        rules.add(changed, replacement, "http-request", "set-var(txn.uri)", next);
+        rules.add(changed, replacement, "http-request", "set-var(txn.rewritten)", "int(1)");
+    }
+}

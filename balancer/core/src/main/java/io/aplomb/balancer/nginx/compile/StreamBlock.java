@@ -1,0 +1,129 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** {@code stream}: connections passed on as they are. */
+final class StreamBlock {
+
+    private static final long PREREAD_TIMEOUT_MS = 30_000;
+    private static final List<String> PHASE = List.of("tcp-request", "content");
+
+    private final Level level;
+    private final Findings findings;
+
+    StreamBlock(Level level, Findings findings) {
+        this.level = level;
+        this.findings = findings;
+    }
+
+    /**
+     * @param taken names of the sections there are
+     */
+    List<Section> sections(Set<String> taken) {
+        Backends backends = new Backends(HttpBlock.upstreams(level, findings), taken, findings);
+        List<Section> sections = new ArrayList<>();
+        for (Directive each : level.own()) {
+            if (each.is("server")) {
+                findings.each(() -> sections.add(server(each, backends)));
+            }
+        }
+        sections.addAll(backends.sections());
+        return sections;
+    }
+
+    private Section server(Directive block, Backends backends) throws Refusal {
+        Level inside = level.inside(block);
+        Directive pass = inside.one("proxy_pass").orElse(null);
+        List<Directive> listens = inside.all("listen");
+        if (pass == null || listens.isEmpty()) {
+            throw findings.refuse(
+                    block.name(),
+                    "a server of 'stream' needs 'listen' and 'proxy_pass'",
+                    "write: listen PORT; proxy_pass NAME;");
+        }
+        Word at = pass.at(0);
+        Listen first = Listen.read(listens.getFirst(), findings);
+        String name = "nginx-stream" + first.address().replaceAll("[^A-Za-z0-9_.:-]", "");
+        SectionDraft section = new SectionDraft(SectionKind.FRONTEND, block.name(), name);
+        section.add(at, "mode", "tcp");
+        // nginx has one time-out for both directions, that of the silence of the whole session.
+        long silenceMs = inside.timeMs("proxy_timeout", 600_000, findings);
+        section.add(at, "timeout", "client", silenceMs + "ms");
+        boolean proxied = false;
+        for (Directive each : listens) {
+            Listen listen = Listen.read(each, findings);
+            List<String> bind = new ArrayList<>(List.of("bind", listen.address()));
+            bind.addAll(listen.options());
+            if (listen.tls()) {
+                throw findings.refuse(
+                        listen.at(), "TLS ends at no 'stream' here", "pass it on, or use 'http'");
+            }
+            section.add(listen.at(), bind);
+            proxied |= listen.hasProxyHeader();
+        }
+        if (proxied) {
+            Arrival.doubtProxyHeader(section, at, PHASE);
+            Arrival.believeProxyHeader(inside, Guard.ALWAYS, section, PHASE);
+        }
+        if (inside.isOn("proxy_protocol", false)) {
+            // Servers are told where it arrived, not what a header or the packet filter says.
+            section.add(at, "tcp-request", "content", "set-dst", "so_addr");
+            section.add(at, "tcp-request", "content", "set-dst-port", "so_port");
+        }
+        route(inside, at, section, backends);
+        return section.build();
+    }
+
+    private void route(Level inside, Word at, SectionDraft section, Backends backends)
+            throws Refusal {
+        for (Access.Denial each : Access.denials(inside, Guard.ALWAYS)) {
+            section.add(each.guard(), each.at(), "tcp-request", "content", "reject");
+        }
+        if (inside.isOn("ssl_preread", false)) {
+            long waitMs = inside.timeMs("preread_timeout", PREREAD_TIMEOUT_MS, findings);
+            section.add(at, "tcp-request", "inspect-delay", waitMs + "ms");
+            // The condition is undecided, and so holds up all further rules, until the hello is
+            // whole.
+            section.add(
+                    Guard.ALWAYS.and("req.ssl_hello_type", "1"),
+                    at,
+                    "tcp-request",
+                    "content",
+                    "set-var(txn.hello)",
+                    "int(1)");
+        }
+        Text text = new Text(new Variables(section, PHASE, Maps.of(level), findings), Map.of());
+        // A session has no status of its own here.
+        new AccessLog(section, AccessLog.formats(level), findings)
+                .write(inside, text, Map.of("status", "-"));
+        List<Destinations.One> all = Destinations.ofStream(at, inside, text, findings);
+        Treatment treatment = Treatment.ofStream(inside, findings);
+        for (Destinations.One each : all) {
+            Upstream upstream = backends.named(at, each.address(), 0);
+            Word key = upstream.hashKey();
+            if (key != null) {
+                section.add(
+                        each.guard(),
+                        at,
+                        "tcp-request",
+                        "content",
+                        "set-var-fmt(txn.hash_key)",
+                        text.format(key));
+            }
+            String backend = backends.use(upstream, treatment);
+            section.add(
+                    each.guard(),
+                    at,
+                    each.guard().equals(Guard.ALWAYS) ? "default_backend" : "use_backend",
+                    backend);
+        }
+    }
+}

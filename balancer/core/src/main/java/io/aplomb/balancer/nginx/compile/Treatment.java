@@ -1,0 +1,286 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * How a place of the configuration wants the servers of an upstream treated.
+ *
+ * @param lines of the backend
+ * @param serverOptions at the end of its {@code server} lines
+ * @param mostTries servers one request may go to, 0 for all
+ * @param keepsConnections whether a server may keep a connection open
+ */
+record Treatment(
+        boolean http,
+        List<List<String>> lines,
+        List<String> serverOptions,
+        int mostTries,
+        boolean keepsConnections) {
+
+    private static final long DEFAULT_TIMEOUT_MS = 60_000;
+
+    /** What a location says of the time a server may be silent, in milliseconds. */
+    static final String PATIENCE = "var(txn.read_timeout)";
+
+    private static final long STREAM_TIMEOUT_MS = 600_000;
+
+    /** {@code proxy_next_upstream} in HAProxy's words. */
+    private static final Map<String, List<String>> CONDITIONS =
+            Map.ofEntries(
+                    Map.entry("error", List.of("conn-failure", "empty-response")),
+                    Map.entry("timeout", List.of("conn-failure", "response-timeout")),
+                    Map.entry("invalid_header", List.of("junk-response")),
+                    Map.entry("http_500", List.of("500")),
+                    Map.entry("http_502", List.of("502")),
+                    Map.entry("http_503", List.of("503")),
+                    Map.entry("http_504", List.of("504")),
+                    Map.entry("http_403", List.of("403")),
+                    Map.entry("http_404", List.of("404")));
+
+    Treatment {
+        lines = List.copyOf(lines);
+        serverOptions = List.copyOf(serverOptions);
+    }
+
+    /** What makes two of them the same. */
+    List<List<String>> key() {
+        List<List<String>> key = new ArrayList<>(lines);
+        key.add(serverOptions);
+        key.add(List.of(mostTries + " " + keepsConnections));
+        return key;
+    }
+
+    /** For an upstream that keeps no connections, it does not matter what the location wants. */
+    Treatment withoutConnections() {
+        return new Treatment(http, lines, serverOptions, mostTries, false);
+    }
+
+    /** The options of the servers of an upstream, whose name is the default of proxy_ssl_name. */
+    List<String> serverOptionsIn(Upstream upstream) {
+        String host = upstream.name().replaceFirst(":[0-9]+$", "");
+        return serverOptions.stream().map(word -> word.replace("$proxy_host", host)).toList();
+    }
+
+    int tries(int servers) {
+        return mostTries == 0 ? servers : Math.min(mostTries, servers);
+    }
+
+    /** Of a {@code server} in {@code stream}. */
+    static Treatment ofStream(Level level, Findings findings) throws Refusal {
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(List.of("mode", "tcp"));
+        timeout(
+                lines,
+                "connect",
+                level.timeMs("proxy_connect_timeout", DEFAULT_TIMEOUT_MS, findings));
+        timeout(lines, "server", level.timeMs("proxy_timeout", STREAM_TIMEOUT_MS, findings));
+        lines.add(List.of("option", "redispatch", "1"));
+        boolean next = level.isOn("proxy_next_upstream", true);
+        List<String> options =
+                level.isOn("proxy_protocol", false) ? List.of("send-proxy") : List.of();
+        return new Treatment(false, lines, options, next ? tries(level, findings) : 1, false);
+    }
+
+    /**
+     * Of a location.
+     *
+     * @param tls whether {@code proxy_pass} says https
+     */
+    static Treatment ofLocation(Level level, boolean tls, Findings findings) throws Refusal {
+        List<List<String>> lines = new ArrayList<>();
+        lines.add(List.of("mode", "http"));
+        timeout(
+                lines,
+                "connect",
+                level.timeMs("proxy_connect_timeout", DEFAULT_TIMEOUT_MS, findings));
+        patience(lines);
+        errors(level, lines);
+        boolean next = next(level, lines, findings);
+        hidden(level, lines);
+        compression(level, lines);
+        boolean keeps =
+                level.all("proxy_set_header").stream()
+                        .anyMatch(
+                                header ->
+                                        header.text(0).equalsIgnoreCase("connection")
+                                                && header.text(1).isEmpty());
+        List<String> options = new ArrayList<>(tls ? tlsOptions(level, findings) : List.of());
+        if (Grpc.isSpoken(level)) {
+            options.addAll(List.of(tls ? "alpn" : "proto", "h2"));
+            keeps = true;
+        }
+        return new Treatment(true, lines, options, next ? tries(level, findings) : 1, keeps);
+    }
+
+    /**
+     * {@code proxy_read_timeout}, which rules of the location set, so that it has no backend of its
+     * own.
+     */
+    private static void patience(List<List<String>> lines) {
+        for (String which : List.of("server", "tunnel")) {
+            timeout(lines, which, DEFAULT_TIMEOUT_MS);
+            lines.add(
+                    List.of(
+                            "http-request",
+                            "set-timeout",
+                            which,
+                            PATIENCE,
+                            "if",
+                            "{",
+                            PATIENCE,
+                            "-m",
+                            "found",
+                            "}"));
+        }
+    }
+
+    /** Where HAProxy says that no server could be reached, nginx speaks of a gateway. */
+    private static void errors(Level level, List<List<String>> lines) {
+        lines.add(List.of("errorfile", "503", ErrorAnswers.ofGateway(level, 502)));
+        for (int status : List.of(502, 504)) {
+            lines.add(List.of("errorfile", "" + status, ErrorAnswers.ofGateway(level, status)));
+        }
+        lines.add(
+                List.of(
+                        "http-after-response",
+                        "set-status",
+                        "504",
+                        "if",
+                        "{",
+                        "txn.sess_term_state",
+                        "-m",
+                        "beg",
+                        "sC",
+                        "}",
+                        "{",
+                        "status",
+                        "502",
+                        "}"));
+    }
+
+    private static int tries(Level level, Findings findings) throws Refusal {
+        Word word = level.value("proxy_next_upstream_tries").orElse(null);
+        return word == null ? 0 : Quantities.number(word, word.text(), 0, 1_000, findings);
+    }
+
+    private static void timeout(List<List<String>> lines, String which, long timeMs) {
+        lines.add(List.of("timeout", which, timeMs + "ms"));
+    }
+
+    /** When another server is tried; false for never. */
+    private static boolean next(Level level, List<List<String>> lines, Findings findings)
+            throws Refusal {
+        List<String> words = new ArrayList<>(List.of("retry-on", "conn-failure"));
+        boolean again = false;
+        List<Word> asked = level.one("proxy_next_upstream").map(Directive::arguments).orElse(null);
+        if (asked == null) {
+            words.addAll(List.of("empty-response", "response-timeout"));
+        } else {
+            for (Word word : asked) {
+                List<String> condition = CONDITIONS.get(word.text());
+                if (word.is("off")) {
+                    return false;
+                } else if (word.is("non_idempotent")) {
+                    again = true;
+                } else if (condition == null) {
+                    throw findings.unknown(word, "condition", word.text(), CONDITIONS.keySet());
+                } else {
+                    condition.stream().filter(each -> !words.contains(each)).forEach(words::add);
+                }
+            }
+        }
+        lines.add(List.of("option", "redispatch", "1"));
+        lines.add(words);
+        if (!again) {
+            lines.add(
+                    List.of(
+                            "http-request",
+                            "disable-l7-retry",
+                            "if",
+                            "{",
+                            "method",
+                            "POST",
+                            "LOCK",
+                            "PATCH",
+                            "}"));
+        }
+        return true;
+    }
+
+    /** Headers that nginx keeps from clients (its manual, {@code proxy_hide_header}). */
+    private static void hidden(Level level, List<List<String>> lines) {
+        List<String> passed =
+                level.all("proxy_pass_header").stream()
+                        .map(each -> each.text(0).toLowerCase(java.util.Locale.ROOT))
+                        .toList();
+        for (String name :
+                List.of(
+                        "server",
+                        "x-pad",
+                        "x-accel-redirect",
+                        "x-accel-expires",
+                        "x-accel-limit-rate",
+                        "x-accel-buffering",
+                        "x-accel-charset")) {
+            if (!passed.contains(name)) {
+                lines.add(List.of("http-response", "del-header", name));
+            }
+        }
+    }
+
+    private static void compression(Level level, List<List<String>> lines) {
+        if (!level.isOn("gzip", false)) {
+            return;
+        }
+        lines.add(List.of("compression", "algo", "gzip"));
+        List<String> types = new ArrayList<>(List.of("compression", "type", "text/html"));
+        level.one("gzip_types")
+                .ifPresent(
+                        each ->
+                                each.arguments().stream()
+                                        .map(Word::text)
+                                        .filter(type -> !type.equals("text/html"))
+                                        .forEach(types::add));
+        if (!types.contains("*")) {
+            lines.add(types);
+        }
+    }
+
+    private static List<String> tlsOptions(Level level, Findings findings) throws Refusal {
+        List<String> options = new ArrayList<>(List.of("ssl"));
+        String name = level.value("proxy_ssl_name").map(Word::text).orElse("$proxy_host");
+        if (!name.equals("$proxy_host") && Text.hasVariables(name)) {
+            throw findings.refuse(
+                    level.value("proxy_ssl_name").orElseThrow(),
+                    "the name is the same for all requests",
+                    "write the name itself");
+        }
+        if (level.isOn("proxy_ssl_verify", false)) {
+            Word authority =
+                    level.value("proxy_ssl_trusted_certificate")
+                            .orElseThrow(
+                                    () ->
+                                            findings.refuse(
+                                                    level.value("proxy_ssl_verify").orElseThrow(),
+                                                    "it is not said who signs the certificates",
+                                                    "write: proxy_ssl_trusted_certificate FILE;"));
+            options.addAll(List.of("verify", "required", "ca-file", authority.text()));
+            options.addAll(List.of("verifyhost", name));
+            options.addAll(
+                    List.of(
+                            "verify-depth",
+                            level.value("proxy_ssl_verify_depth").map(Word::text).orElse("1")));
+        } else {
+            options.addAll(List.of("verify", "none"));
+        }
+        if (level.isOn("proxy_ssl_server_name", false)) {
+            options.addAll(List.of("sni", "str(" + name + ")"));
+        }
+        return options;
+    }
+}

@@ -1,0 +1,86 @@
+package io.aplomb.balancer.nginx.compile;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.haproxy.syntax.Section;
+import io.aplomb.balancer.haproxy.syntax.SectionKind;
+import io.aplomb.base.Bytes;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The files of {@code auth_basic_user_file}, as lists of users. */
+final class UserFiles {
+
+    private static final String CLEAR = "{PLAIN}";
+
+    /** What can be checked: htpasswd's own MD5, and of crypt(3) MD5, SHA-2 and DES. */
+    private static final Pattern HASH = Pattern.compile("\\$(?:apr1|[156])\\$.+|[./0-9A-Za-z]{13}");
+
+    private final String folder;
+    private final FileResolver files;
+    private final Findings findings;
+    private final Map<String, Section> lists = new LinkedHashMap<>();
+
+    /**
+     * @param folder that of the configuration, where relative paths begin
+     */
+    UserFiles(String folder, FileResolver files, Findings findings) {
+        this.folder = folder;
+        this.files = files;
+        this.findings = findings;
+    }
+
+    List<Section> sections() {
+        return List.copyOf(lists.values());
+    }
+
+    /** The name of the list with the users of a file. */
+    String listOf(Word file) throws Refusal {
+        String path = file.text().startsWith("/") ? file.text() : folder + file.text();
+        Section list = lists.get(path);
+        if (list == null) {
+            list = read(file, path);
+            lists.put(path, list);
+        }
+        return list.name();
+    }
+
+    private Section read(Word at, String path) throws Refusal {
+        SectionDraft list =
+                new SectionDraft(SectionKind.USERLIST, at, "users-" + (lists.size() + 1));
+        String text =
+                switch (files.read(path)) {
+                    case FileResolver.Content.Octets(Bytes bytes) ->
+                            new String(bytes.toArray(), StandardCharsets.ISO_8859_1);
+                    case FileResolver.Content.Unreadable(String reason) ->
+                            throw findings.refuse(
+                                    at,
+                                    path + ": " + reason,
+                                    "it is read when the configuration is");
+                };
+        for (String line : text.lines().toList()) {
+            String[] fields = line.split(":", -1);
+            if (fields.length > 1 && !line.startsWith("#")) {
+                findings.each(() -> list.add(at, user(at, fields[0], fields[1])));
+            }
+        }
+        return list.build();
+    }
+
+    private List<String> user(Word at, String name, String password) throws Refusal {
+        if (password.startsWith(CLEAR)) {
+            return List.of("user", name, "insecure-password", password.substring(CLEAR.length()));
+        }
+        if (!HASH.matcher(password).matches()) {
+            throw findings.refuse(
+                    at,
+                    "the password of '%s' is of a kind that cannot be checked".formatted(name),
+                    "set it anew with 'htpasswd -5' or 'openssl passwd -6'");
+        }
+        return List.of("user", name, "password", password);
+    }
+}

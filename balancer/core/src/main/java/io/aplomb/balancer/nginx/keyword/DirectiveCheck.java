@@ -1,0 +1,169 @@
+package io.aplomb.balancer.nginx.keyword;
+
+import io.aplomb.balancer.nginx.syntax.Directive;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.config.Word;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Holds directives against the table: reports those that are unknown, refused, without effect or in
+ * the wrong place; keeps what the compiler has to handle.
+ */
+public final class DirectiveCheck {
+
+    /** Switches whose misspelt value would be taken for off. */
+    private static final Set<String> SWITCHES =
+            Set.of(
+                    "grpc_ssl_server_name",
+                    "grpc_ssl_verify",
+                    "gzip",
+                    "http2",
+                    "ignore_invalid_headers",
+                    "mirror_request_body",
+                    "proxy_intercept_errors",
+                    "proxy_protocol",
+                    "proxy_ssl_server_name",
+                    "proxy_ssl_verify",
+                    "real_ip_recursive",
+                    "ssl_preread",
+                    "underscores_in_headers");
+
+    private final Diagnostics diagnostics;
+
+    private DirectiveCheck(Diagnostics diagnostics) {
+        this.diagnostics = diagnostics;
+    }
+
+    /** The same directives without those that have no effect. */
+    public static List<Directive> check(List<Directive> all, Diagnostics diagnostics) {
+        // A file of conf.d has the directives of http outside of all blocks.
+        return new DirectiveCheck(diagnostics).check(all, EnumSet.of(Place.MAIN, Place.HTTP));
+    }
+
+    private List<Directive> check(List<Directive> all, Set<Place> places) {
+        List<Directive> effective = new ArrayList<>();
+        for (Directive each : all) {
+            Optional<Rule> rule = rule(each, places);
+            if (rule.isPresent() && isEffective(each, rule.get())) {
+                effective.add(inside(each, places));
+            }
+        }
+        return effective;
+    }
+
+    private Directive inside(Directive directive, Set<Place> places) {
+        Set<Place> inner = Place.inside(directive.name().text(), places);
+        return inner.isEmpty()
+                ? directive
+                : new Directive(
+                        directive.name(), directive.arguments(), check(directive.inside(), inner));
+    }
+
+    private Optional<Rule> rule(Directive directive, Set<Place> places) {
+        String name = directive.name().text();
+        List<Rule> named =
+                DirectiveTable.ROWS.stream().filter(rule -> rule.name().equals(name)).toList();
+        Optional<Rule> found =
+                named.stream()
+                        .filter(rule -> rule.places().stream().anyMatch(places::contains))
+                        .findFirst();
+        if (found.isPresent()) {
+            return found;
+        }
+        if (named.isEmpty()) {
+            String advice =
+                    Suggestions.nearest(name, namesIn(places))
+                            .map(near -> "did you mean '" + near + "'?")
+                            .orElse("docs/migrating-from-nginx.md lists what is known");
+            error(directive.name(), "unknown directive '%s'".formatted(name), advice);
+        } else {
+            String where =
+                    named.stream()
+                            .flatMap(rule -> rule.places().stream())
+                            .distinct()
+                            .sorted()
+                            .map(Place::title)
+                            .collect(Collectors.joining(", "));
+            error(
+                    directive.name(),
+                    "'%s' is not allowed here".formatted(name),
+                    "it belongs into: " + where);
+        }
+        return Optional.empty();
+    }
+
+    private static List<String> namesIn(Set<Place> places) {
+        return DirectiveTable.ROWS.stream()
+                .filter(rule -> rule.places().stream().anyMatch(places::contains))
+                .map(Rule::name)
+                .toList();
+    }
+
+    private boolean isEffective(Directive directive, Rule rule) {
+        Word name = directive.name();
+        switch (rule.status()) {
+            case REFUSED -> {
+                error(name, "'%s' is not available".formatted(name.text()), rule.note());
+                return false;
+            }
+            case ACCEPTED -> {
+                diagnostics.notice(
+                        name.position(),
+                        name.width(),
+                        "'%s' has no effect: %s".formatted(name.text(), rule.note()));
+                return false;
+            }
+            case HONOURED, OBSOLETE -> {}
+        }
+        int count = directive.arguments().size();
+        if (count < rule.least() || count > rule.most()) {
+            error(
+                    name,
+                    "'%s' has %d arguments".formatted(name.text(), count),
+                    "it takes " + wanted(rule));
+            return false;
+        }
+        if (SWITCHES.contains(name.text()) && !directive.text(0).matches("(?i)on|off")) {
+            error(directive.at(0), "'%s' is a switch".formatted(name.text()), "write on or off");
+            return false;
+        }
+        if ((directive.block() != null) != isBlock(rule)) {
+            error(
+                    name,
+                    "'%s' %s"
+                            .formatted(name.text(), isBlock(rule) ? "has no block" : "has a block"),
+                    isBlock(rule) ? "write { ... } after it" : "end it with a semicolon");
+            return false;
+        }
+        return true;
+    }
+
+    private static boolean isBlock(Rule rule) {
+        return switch (rule.name()) {
+            case "events", "http", "stream", "upstream", "location", "if", "map", "geo" -> true;
+            case "server" ->
+                    !rule.places().contains(Place.UPSTREAM)
+                            && !rule.places().contains(Place.STREAM_UPSTREAM);
+            default -> false;
+        };
+    }
+
+    private static String wanted(Rule rule) {
+        if (rule.most() == Integer.MAX_VALUE) {
+            return rule.least() + " or more";
+        }
+        return rule.least() == rule.most()
+                ? Integer.toString(rule.least())
+                : rule.least() + " to " + rule.most();
+    }
+
+    private void error(Word at, String message, String advice) {
+        diagnostics.error(at.position(), at.width(), message, advice);
+    }
+}

@@ -1,0 +1,48 @@
+package io.aplomb.balancer.nginx.keyword;
+
+import io.aplomb.base.Check;
+import io.aplomb.base.config.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The directives that are known. */
+final class DirectiveTable {
+
+    private static final String RESOURCE = "directives.tsv";
+    private static final int COLUMNS = 5;
+    static final List<Rule> ROWS = read();
+
+    private DirectiveTable() {}
+
+    private static List<Rule> read() {
+        try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
+            String text =
+                    new String(Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
+            return text.lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(DirectiveTable::row)
+                    .toList();
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** A number of arguments is {@code 1}, {@code 1-2} or {@code 1+}. */
+    private static Rule row(String line) {
+        List<String> cells = List.of(line.split("\t", -1));
+        Check.argument(cells.size() == COLUMNS, "5 columns wanted: " + line);
+        String count = cells.get(2);
+        int least = count.charAt(0) - '0';
+        int most = count.endsWith("+") ? Integer.MAX_VALUE : count.charAt(count.length() - 1) - '0';
+        return new Rule(
+                Place.of(cells.get(0)),
+                cells.get(1),
+                least,
+                most,
+                Status.valueOf(cells.get(3)),
+                cells.get(4).equals("-") ? "" : cells.get(4));
+    }
+}

@@ -1,0 +1,54 @@
+package io.aplomb.balancer.nginx.keyword;
+
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** The blocks of the language. */
+enum Place {
+    MAIN('m', "outside of all blocks"),
+    EVENTS('e', "events"),
+    HTTP('h', "http"),
+    SERVER('s', "server"),
+    LOCATION('l', "location"),
+    IF('i', "if"),
+    UPSTREAM('u', "upstream"),
+    STREAM('t', "stream"),
+    STREAM_SERVER('v', "server of stream"),
+    STREAM_UPSTREAM('w', "upstream of stream");
+
+    private final char letter;
+    private final String title;
+
+    Place(char letter, String title) {
+        this.letter = letter;
+        this.title = title;
+    }
+
+    String title() {
+        return title;
+    }
+
+    static Set<Place> of(String letters) {
+        Set<Place> places = EnumSet.noneOf(Place.class);
+        Arrays.stream(values())
+                .filter(place -> letters.indexOf(place.letter) >= 0)
+                .forEach(places::add);
+        return places;
+    }
+
+    /** Where the directives inside of a block stand, or none when they are not directives. */
+    static Set<Place> inside(String block, Set<Place> outside) {
+        boolean stream = outside.contains(STREAM);
+        return switch (block) {
+            case "events" -> EnumSet.of(EVENTS);
+            case "http" -> EnumSet.of(HTTP);
+            case "stream" -> EnumSet.of(STREAM);
+            case "server" -> EnumSet.of(stream ? STREAM_SERVER : SERVER);
+            case "upstream" -> EnumSet.of(stream ? STREAM_UPSTREAM : UPSTREAM);
+            case "location" -> EnumSet.of(LOCATION);
+            case "if" -> EnumSet.of(IF);
+            default -> EnumSet.noneOf(Place.class);
+        };
+    }
+}

@@ -1,0 +1,166 @@
+package io.aplomb.balancer.nginx.syntax;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver.Content;
+import io.aplomb.balancer.nginx.NginxFiles;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.config.Word;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads texts to trees; what {@code include} names stands in its place. */
+public final class ConfigReader {
+
+    /** Deeper blocks are a mistake or an attack on the stack. */
+    private static final int MAX_DEPTH = 32;
+
+    /** Files of one configuration; one that includes itself ends here. */
+    private static final int MAX_FILES = 1_000;
+
+    private final NginxFiles files;
+    private final Diagnostics diagnostics;
+    private int opened;
+
+    public ConfigReader(NginxFiles files, Diagnostics diagnostics) {
+        this.files = files;
+        this.diagnostics = diagnostics;
+    }
+
+    /**
+     * The directives of a text.
+     *
+     * @param file its path; relative includes start at its folder, as with {@code nginx -c}
+     * @param text one character for each octet
+     */
+    public List<Directive> read(String file, String text) {
+        return read(file, text, directoryOf(file), 0);
+    }
+
+    private List<Directive> read(String file, String text, String directory, int depth) {
+        diagnostics.source(file, text.lines().toList());
+        Block block = new Block(Tokenizer.read(file, text, diagnostics).iterator(), directory);
+        return block.read(null, depth);
+    }
+
+    private static String directoryOf(String path) {
+        return path.substring(0, path.lastIndexOf('/') + 1);
+    }
+
+    /** The directives between two braces, or of a whole file. */
+    private final class Block {
+
+        private final Iterator<Token> tokens;
+        private final String directory;
+
+        Block(Iterator<Token> tokens, String directory) {
+            this.tokens = tokens;
+            this.directory = directory;
+        }
+
+        /**
+         * @param opening the brace that opened it, null for a file
+         */
+        List<Directive> read(Token.@Nullable Mark opening, int depth) {
+            List<Directive> found = new ArrayList<>();
+            List<Word> words = new ArrayList<>();
+            while (tokens.hasNext()) {
+                switch (tokens.next()) {
+                    case Token.Text(Word word) -> words.add(word);
+                    case Token.Mark mark when mark.character() == '}' -> {
+                        unfinished(words);
+                        if (opening != null) {
+                            return found;
+                        }
+                        error(mark.position(), "this brace closes nothing", "remove it");
+                    }
+                    case Token.Mark mark -> {
+                        add(List.copyOf(words), mark, depth, found);
+                        words.clear();
+                    }
+                }
+            }
+            unfinished(words);
+            if (opening != null) {
+                error(opening.position(), "this brace is never closed", "add }");
+            }
+            return found;
+        }
+
+        private void add(List<Word> words, Token.Mark end, int depth, List<Directive> found) {
+            if (words.isEmpty()) {
+                error(
+                        end.position(),
+                        "unexpected '%s'".formatted(end.character()),
+                        "a directive begins with its name");
+                if (end.character() == '{') {
+                    skip();
+                }
+                return;
+            }
+            Word name = words.getFirst();
+            List<Word> arguments = words.subList(1, words.size());
+            if (end.character() == ';') {
+                Directive directive = new Directive(name, arguments, null);
+                if (directive.is("include") && arguments.size() == 1) {
+                    include(arguments.getFirst(), depth, found);
+                } else {
+                    found.add(directive);
+                }
+                return;
+            }
+            if (depth >= MAX_DEPTH) {
+                error(end.position(), "too many blocks in each other", "close some");
+                tokens.forEachRemaining(_ -> {});
+                return;
+            }
+            found.add(new Directive(name, arguments, read(end, depth + 1)));
+        }
+
+        /** To the end of a block that nobody named. */
+        private void skip() {
+            for (int open = 1; open > 0 && tokens.hasNext(); ) {
+                if (tokens.next() instanceof Token.Mark(char character, SourcePosition _)) {
+                    open += character == '{' ? 1 : character == '}' ? -1 : 0;
+                }
+            }
+        }
+
+        private void include(Word path, int depth, List<Directive> found) {
+            String pattern = path.text().startsWith("/") ? path.text() : directory + path.text();
+            boolean many = pattern.chars().anyMatch(c -> c == '*' || c == '?' || c == '[');
+            for (String file : many ? files.matching(pattern) : List.of(pattern)) {
+                if (++opened > MAX_FILES || depth >= MAX_DEPTH) {
+                    error(path.position(), "too many includes", "does a file include itself?");
+                    return;
+                }
+                switch (files.read(file)) {
+                    case Content.Octets(var octets) -> {
+                        String text = new String(octets.toArray(), StandardCharsets.ISO_8859_1);
+                        found.addAll(ConfigReader.this.read(file, text, directory, depth + 1));
+                    }
+                    case Content.Unreadable(String reason) ->
+                            diagnostics.error(path.position(), path.width(), file + ": " + reason);
+                }
+            }
+        }
+
+        private void unfinished(List<Word> words) {
+            if (!words.isEmpty()) {
+                Word last = words.getLast();
+                diagnostics.error(
+                        last.position(),
+                        last.width(),
+                        "'%s' has no end".formatted(words.getFirst().text()),
+                        "add a semicolon");
+                words.clear();
+            }
+        }
+
+        private void error(SourcePosition position, String message, String advice) {
+            diagnostics.error(position, 1, message, advice);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.aplomb.balancer.haproxy.keyword;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.GoldenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+final class CompatibilityPageTest {
+
+    @Test
+    void page_committed_isTheOneOfTheTable() throws IOException {
+        Path page = GoldenFiles.repositoryRoot().resolve("docs/compatibility.md");
+        String generated = CompatibilityPage.render(KeywordTable.standard());
+        if (GoldenFiles.isRecording()) {
+            Files.createDirectories(page.resolveSibling(""));
+            Files.writeString(page, generated);
+        }
+        assertThat(page)
+                .as("run the tests of formats with APLOMB_GOLDEN_RECORD=true in the environment")
+                .hasContent(generated);
+    }
+}

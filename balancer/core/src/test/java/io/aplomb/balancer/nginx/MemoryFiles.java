@@ -1,0 +1,32 @@
+package io.aplomb.balancer.nginx;
+
+import io.aplomb.base.Bytes;
+import java.util.List;
+import java.util.Map;
+
+/** Files given as texts. A pattern matches all whose path begins as it does before its asterisk. */
+public record MemoryFiles(Map<String, String> texts) implements NginxFiles {
+
+    public MemoryFiles {
+        texts = Map.copyOf(texts);
+    }
+
+    @Override
+    public Kind kind(String path) {
+        return texts.containsKey(path) ? Kind.FILE : Kind.ABSENT;
+    }
+
+    @Override
+    public Content read(String path) {
+        String text = texts.get(path);
+        return text == null
+                ? new Content.Unreadable("No such file or directory")
+                : new Content.Octets(Bytes.ofUtf8(text));
+    }
+
+    @Override
+    public List<String> matching(String pattern) {
+        String begin = pattern.substring(0, pattern.indexOf('*'));
+        return texts.keySet().stream().filter(path -> path.startsWith(begin)).sorted().toList();
+    }
+}

@@ -1,0 +1,24 @@
+package io.aplomb.balancer.nginx.keyword;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.GoldenFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class CompatibilityPageTest {
+
+    @Test
+    void page_committed_isTheOneOfTheTable() throws IOException {
+        Path page = GoldenFiles.repositoryRoot().resolve("docs/migrating-from-nginx.md");
+        String generated = CompatibilityPage.render();
+        if (GoldenFiles.isRecording()) {
+            Files.writeString(page, generated);
+        }
+        assertThat(page)
+                .as("run the tests of formats with APLOMB_GOLDEN_RECORD=true in the environment")
+                .hasContent(generated);
+    }
+}

@@ -1,0 +1,163 @@
+package io.aplomb.balancer.admin;
+
+import static io.aplomb.balancer.admin.CommandSyntax.word;
+
+import io.aplomb.balancer.model.RefusedChangeException;
+import io.aplomb.balancer.observability.stats.ServerAction;
+import io.aplomb.balancer.state.CheckTarget;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import io.aplomb.base.net.IpAddress;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Commands about the health check and the agent check of one server. */
+final class CheckCommands {
+
+    private static final int MAX_PORT = 65_535;
+    private static final String NO_AGENT = "agent checks are not enabled on this server";
+    private static final String NO_CHECK = "health checks are not enabled on this server";
+
+    private final RuntimeCommands.Surroundings around;
+
+    CheckCommands(RuntimeCommands.Surroundings around) {
+        this.around = around;
+    }
+
+    String enableAgent(List<String> rest) {
+        return NamedServer.with(
+                around,
+                rest,
+                server ->
+                        server.config().check().agent() == null
+                                ? "Agent was not configured on this server, cannot enable.\n"
+                                : apply(ServerAction.AGENT_ENABLE, server));
+    }
+
+    String disableAgent(List<String> rest) {
+        return NamedServer.with(around, rest, server -> apply(ServerAction.AGENT_DISABLE, server));
+    }
+
+    String enableHealth(List<String> rest) {
+        return NamedServer.with(
+                around,
+                rest,
+                server ->
+                        server.config().check().enabled()
+                                ? apply(ServerAction.CHECK_ENABLE, server)
+                                : "Health check was not configured on this server, cannot"
+                                        + " enable.\n");
+    }
+
+    String disableHealth(List<String> rest) {
+        return NamedServer.with(around, rest, server -> apply(ServerAction.CHECK_DISABLE, server));
+    }
+
+    private String apply(ServerAction action, ServerRuntime server) {
+        action.apply(server, around.control());
+        return "";
+    }
+
+    /** {@code set server BACKEND/SERVER what VALUES}. */
+    String set(String what, ServerRuntime server, List<String> values) {
+        try {
+            return switch (what) {
+                case "agent" -> agent(server, values);
+                case "agent-send" -> agentSend(server, values);
+                default -> move(what, server, values);
+            };
+        } catch (RefusedChangeException refused) {
+            return refused.reason();
+        }
+    }
+
+    private static boolean isAgentOn(ServerRuntime server) {
+        return server.backendRuntime().read(server, ServerHealth::agent).enabled();
+    }
+
+    private static boolean isCheckOn(ServerRuntime server) {
+        return server.backendRuntime().read(server, ServerHealth::check).enabled();
+    }
+
+    private String agent(ServerRuntime server, List<String> values) {
+        if (!isAgentOn(server)) {
+            return NO_AGENT + ".\n";
+        }
+        return switch (values.isEmpty() ? "" : values.getFirst()) {
+            case "up" -> apply(ServerAction.AGENT_UP, server);
+            case "down" -> apply(ServerAction.AGENT_DOWN, server);
+            default -> "'set server <srv> agent' expects 'up' or 'down'.\n";
+        };
+    }
+
+    private static String agentSend(ServerRuntime server, List<String> values) {
+        if (!isAgentOn(server)) {
+            return NO_AGENT + ".\n";
+        }
+        String text = values.isEmpty() ? "" : values.getFirst();
+        server.askAgentAt(server.agentTarget().withSend(text));
+        return "";
+    }
+
+    /** {@code agent-addr}, {@code agent-port}, {@code check-addr} and {@code check-port}. */
+    private static String move(String what, ServerRuntime server, List<String> values)
+            throws RefusedChangeException {
+        boolean agent = what.startsWith("agent");
+        boolean portAlone = what.endsWith("port");
+        if (values.isEmpty()) {
+            return "set server <b>/<s> %s requires %s.\n"
+                    .formatted(what, portAlone ? "a port" : "an address and optionally a port");
+        }
+        if (agent ? !isAgentOn(server) : !isCheckOn(server)) {
+            return agent ? NO_AGENT : NO_CHECK;
+        }
+        CheckTarget former = agent ? server.agentTarget().place() : server.checkTarget();
+        CheckTarget next =
+                portAlone ? former.withPort(port(values.getFirst())) : moved(former, values);
+        if (agent) {
+            server.askAgentAt(server.agentTarget().at(next));
+        } else if (next.port() == 0 && former.port() != 0 && server.usesClientPort()) {
+            return "can't unset 'port' since MAPPORTS is in use";
+        } else {
+            server.checkAt(next);
+        }
+        return "";
+    }
+
+    /** {@code ADDRESS [port PORT]}. */
+    private static CheckTarget moved(CheckTarget former, List<String> values)
+            throws RefusedChangeException {
+        IpAddress ip = resolved(values.getFirst());
+        if (ip == null) {
+            throw new RefusedChangeException("invalid addr '" + values.getFirst() + "'");
+        }
+        CheckTarget moved = former.withAddress(ip);
+        return word(values, 1).equals("port") ? moved.withPort(port(word(values, 2))) : moved;
+    }
+
+    /** An address, or one of a name; blocks while it is looked up. */
+    private static @Nullable IpAddress resolved(String text) {
+        IpAddress ip = IpAddress.parse(text);
+        if (ip != null) {
+            return ip;
+        }
+        try {
+            return IpAddress.ofBytes(InetAddress.getByName(text).getAddress());
+        } catch (UnknownHostException unknown) {
+            return null;
+        }
+    }
+
+    private static int port(String text) throws RefusedChangeException {
+        if (!text.matches("-?[0-9]{1,9}")) {
+            throw new RefusedChangeException("provided port is not an integer");
+        }
+        int port = Integer.parseInt(text);
+        if (port < 0 || port > MAX_PORT) {
+            throw new RefusedChangeException("provided port is invalid");
+        }
+        return port;
+    }
+}

@@ -1,0 +1,399 @@
+package io.aplomb.balancer.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aplomb.balancer.admin.Callers.Caller;
+import io.aplomb.balancer.observability.log.Rings;
+import io.aplomb.balancer.transport.Addresses;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.SocketTransfer;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.unix.DomainSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One connection to a {@code stats socket}: a line in, its answer out, one after the other. Without
+ * a prompt it ends after the lines that came with the first, as HAProxy's does.
+ *
+ * <p>On its event loop; the commands, which may wait for loops, run on a thread of their own, and
+ * nothing is read meanwhile.
+ */
+final class CommandConversation extends ChannelInboundHandlerAdapter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CommandConversation.class);
+
+    /** Lines that wait. When a caller ends its side, all that the kernel holds comes at once. */
+    private static final int MAX_INPUT_BYTES = 16 << 20;
+
+    /** No command's name is longer; what follows may be a key. */
+    private static final int LOGGED_WORDS = 3;
+
+    /** What is written in one go, so that a slow reader is told from one that reads nothing. */
+    private static final int SLICE_BYTES = 65_536;
+
+    /** How soon who only listens is seen to have said something. */
+    private static final long LOOK_UP_MS = 250;
+
+    private final RuntimeCommands commands;
+    private final Respondent respondent;
+    private final CommandSession session;
+    private final Loop loop;
+    private final int socket;
+    private final Runnable left;
+    private final ByteBuf input = Unpooled.buffer(256, MAX_INPUT_BYTES);
+    private boolean busy;
+    private boolean inputEnded;
+
+    /** Lines of the command being read that were answered with the prompt for more. */
+    private long promptedLines;
+
+    /** Whether anything came since a command began to tell what happens. */
+    private volatile boolean told;
+
+    private @Nullable Silence silence;
+    private @Nullable Caller caller;
+
+    /**
+     * @param commands knows who is connected
+     * @param socket its number, as callers' addresses name it
+     * @param left called once when the conversation is over
+     */
+    CommandConversation(
+            RuntimeCommands commands,
+            Respondent respondent,
+            CommandSession session,
+            Loop loop,
+            int socket,
+            Runnable left) {
+        this.commands = commands;
+        this.respondent = respondent;
+        this.session = session;
+        this.loop = loop;
+        this.socket = socket;
+        this.left = left;
+    }
+
+    /** Nobody said anything for too long. */
+    private static final class Silence extends Deadline {
+        private final ChannelHandlerContext ctx;
+
+        Silence(ChannelHandlerContext ctx) {
+            this.ctx = ctx;
+        }
+
+        @Override
+        protected void expired(long nowMs) {
+            ChannelFuture _ = ctx.close();
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        silence = new Silence(ctx);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        Caller present = caller(ctx);
+        caller = present;
+        commands.callers().came(present);
+        awaitPeer();
+    }
+
+    private Caller caller(ChannelHandlerContext ctx) {
+        SocketAddress remote = ctx.channel().remoteAddress();
+        Runnable cut =
+                () -> {
+                    ChannelFuture _ = ctx.close();
+                };
+        boolean inet = remote instanceof InetSocketAddress;
+        return new Caller(
+                commands.nextSessionNumber(),
+                inet ? "tcpv4" : "unix_stream",
+                inet ? Addresses.text(remote) : "unix:" + socket,
+                commands.nowMs(),
+                cut);
+    }
+
+    private void awaitPeer() {
+        if (silence != null) {
+            loop.armIn(silence, session.timeoutMs());
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        try {
+            if (bytes.readableBytes() > MAX_INPUT_BYTES - input.readableBytes()) {
+                ChannelFuture _ = ctx.close();
+                return;
+            }
+            input.discardReadBytes().writeBytes(bytes);
+        } finally {
+            bytes.release();
+        }
+        awaitPeer();
+        told = true;
+        proceed(ctx);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            proceed(ctx);
+        }
+    }
+
+    private void proceed(ChannelHandlerContext ctx) {
+        if (busy) {
+            return;
+        }
+        String line = takeLine();
+        int maxBytes = commands.maxLineBytes();
+        promptForPayload(ctx, line, maxBytes);
+        if (line != null && line.length() < maxBytes) {
+            run(ctx, line);
+        } else if (inputEnded) {
+            ChannelFuture _ = ctx.close();
+        } else if (line != null || input.readableBytes() >= maxBytes) {
+            LOG.debug("a command line is longer than {} bytes", maxBytes);
+            ChannelFuture _ = ctx.close();
+        }
+    }
+
+    /** Who has asked for prompts gets a plus sign for each line of a command that goes on. */
+    private void promptForPayload(ChannelHandlerContext ctx, @Nullable String whole, int maxBytes) {
+        if (!session.prompting()) {
+            return;
+        }
+        String text =
+                whole == null
+                        ? input.toString(
+                                input.readerIndex(),
+                                Math.min(maxBytes, input.readableBytes()),
+                                UTF_8)
+                        : whole;
+        long ends = text.chars().filter(c -> c == '\n').count();
+        long lines = whole != null && ends > 0 ? ends + 1 : ends;
+        if (lines > promptedLines) {
+            ChannelFuture _ =
+                    ctx.writeAndFlush(
+                            Unpooled.copiedBuffer(
+                                    "+ ".repeat((int) (lines - promptedLines)), UTF_8));
+        }
+        promptedLines = whole == null ? lines : 0;
+    }
+
+    /** The next line; at the end of the input also one without a line end. */
+    private @Nullable String takeLine() {
+        int length = input.bytesBefore((byte) '\n');
+        if (length >= 0) {
+            String line = input.toString(input.readerIndex(), length, UTF_8);
+            if (line.stripTrailing().endsWith(RuntimeCommands.PAYLOAD)) {
+                return takePayload();
+            }
+            input.skipBytes(length + 1);
+            return line;
+        }
+        String rest = inputEnded ? input.toString(UTF_8) : "";
+        if (rest.isBlank()) {
+            return null;
+        }
+        input.clear();
+        return rest;
+    }
+
+    /** The line and its payload, which an empty line or the end of the input ends. */
+    private @Nullable String takePayload() {
+        int found = ByteBufUtil.indexOf(Unpooled.wrappedBuffer(new byte[] {'\n', '\n'}), input);
+        int end = found < 0 ? -1 : found - input.readerIndex();
+        if (end < 0 && !inputEnded) {
+            return null;
+        }
+        String taken =
+                end < 0 ? input.toString(UTF_8) : input.toString(input.readerIndex(), end, UTF_8);
+        input.skipBytes(end < 0 ? input.readableBytes() : end + 2);
+        return taken.replaceFirst("[ \t\r]*\n", "\n");
+    }
+
+    private void run(ChannelHandlerContext ctx, String line) {
+        busy = true;
+        ctx.channel().config().setAutoRead(false);
+        if (silence != null) {
+            loop.disarm(silence);
+        }
+        if (line.strip().equals(SocketTransfer.COMMAND)) {
+            passListeners(ctx);
+            return;
+        }
+        Thread _ =
+                Thread.ofVirtual()
+                        .name("runtime-command")
+                        .start(
+                                () -> {
+                                    String answer = answer(line);
+                                    loop.execute(() -> answered(ctx, answer));
+                                });
+    }
+
+    /** The last thing on this connection; who may not have them gets no word, as from HAProxy. */
+    private void passListeners(ChannelHandlerContext ctx) {
+        try {
+            if (respondent.passesListeners(session)
+                    && ctx.channel() instanceof DomainSocketChannel) {
+                int copy = SocketTransfer.copy(ctx.channel());
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("pass-listeners")
+                        .start(() -> sendListeners(ctx, copy));
+                return;
+            }
+        } catch (IOException refused) {
+            LOG.warn("listening sockets were not passed on: {}", refused.getMessage());
+        }
+        ChannelFuture _ = ctx.close();
+    }
+
+    private void sendListeners(ChannelHandlerContext ctx, int connection) {
+        try {
+            SocketTransfer.send(connection, commands.process().copyListeningSockets());
+        } catch (IOException refused) {
+            LOG.warn("listening sockets were not passed on: {}", refused.getMessage());
+        } finally {
+            SocketTransfer.closeAll(List.of(connection));
+            ChannelFuture _ = ctx.close();
+        }
+    }
+
+    private String answer(String line) {
+        try {
+            return respondent.answer(line, session);
+        } catch (RuntimeException bug) {
+            LOG.error(
+                    "the command {} failed",
+                    CommandSyntax.words(line).stream().limit(LOGGED_WORDS).toList(),
+                    bug);
+            return "Internal error.\n\n";
+        }
+    }
+
+    private void answered(ChannelHandlerContext ctx, String answer) {
+        if (!ctx.channel().isActive()) {
+            return; // gone while the command ran, and with it what we keep
+        }
+        Rings.Reader following = session.following();
+        if (following != null) {
+            follow(ctx, answer.substring(0, answer.length() - 1), following);
+            return;
+        }
+        boolean more =
+                (session.prompting() || respondent.staysOpen() || hasFurtherCommand())
+                        && !session.ended();
+        String prompt = more && session.prompting() ? respondent.prompt(session) : "";
+        ByteBuf bytes = Unpooled.copiedBuffer(answer + prompt, UTF_8);
+        write(ctx, bytes, more);
+    }
+
+    private boolean hasFurtherCommand() {
+        return input.forEachByte(octet -> Character.isWhitespace(octet)) >= 0;
+    }
+
+    /** Tells what comes into a ring until the caller says anything or goes. */
+    private void follow(ChannelHandlerContext ctx, String first, Rings.Reader following) {
+        session.followNoMore();
+        told = false;
+        ctx.channel().config().setAutoRead(true);
+        Thread _ =
+                Thread.ofVirtual()
+                        .name("runtime-events")
+                        .start(
+                                () -> {
+                                    tell(ctx, first, following);
+                                    loop.execute(
+                                            () -> {
+                                                input.clear();
+                                                answered(ctx, "\n");
+                                            });
+                                });
+    }
+
+    private void tell(ChannelHandlerContext ctx, String first, Rings.Reader following) {
+        String text = first;
+        try {
+            while (!told && ctx.channel().isActive()) {
+                if (!text.isEmpty()) {
+                    ctx.writeAndFlush(Unpooled.copiedBuffer(text, UTF_8)).await();
+                }
+                text = following.read(LOOK_UP_MS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void write(ChannelHandlerContext ctx, ByteBuf bytes, boolean more) {
+        awaitPeer();
+        boolean last = bytes.readableBytes() <= SLICE_BYTES;
+        ChannelFuture written =
+                ctx.writeAndFlush(last ? bytes : bytes.readRetainedSlice(SLICE_BYTES));
+        if (!last) {
+            var _ =
+                    written.addListener(
+                            done -> {
+                                if (done.isSuccess()) {
+                                    write(ctx, bytes, more);
+                                } else {
+                                    bytes.release();
+                                }
+                            });
+        } else if (more) {
+            // Not sooner: answers to a caller who never reads would pile up without bound.
+            var _ =
+                    written.addListener(
+                            done -> {
+                                if (done.isSuccess() && ctx.channel().isActive()) {
+                                    busy = false;
+                                    ctx.channel().config().setAutoRead(true);
+                                    proceed(ctx);
+                                }
+                            });
+        } else {
+            var _ = written.addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        if (silence != null) {
+            loop.forget(silence);
+        }
+        input.release();
+        if (caller != null) {
+            commands.callers().left(caller);
+        }
+        left.run();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        Faults.report(cause);
+        ChannelFuture _ = ctx.close();
+    }
+}

@@ -1,0 +1,90 @@
+package io.aplomb.balancer.admin;
+
+import io.aplomb.balancer.state.CapturedErrors;
+import io.aplomb.balancer.state.CapturedErrors.Event;
+import io.aplomb.balancer.state.CapturedErrors.Party;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** {@code show errors} in HAProxy's form; the violated rule stands for the states of its parser. */
+final class ErrorText {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss.SSS", Locale.ENGLISH)
+                    .withZone(ZoneId.systemDefault());
+    private static final int LINE_CHARS = 70;
+
+    private ErrorText() {}
+
+    /**
+     * @param proxyId -1 for all
+     * @param side "request", "response", or anything else for both
+     */
+    static String of(CapturedErrors errors, int proxyId, String side, Instant now) {
+        StringBuilder out =
+                new StringBuilder(
+                        "Total events captured on [%s] : %d\n"
+                                .formatted(TIME.format(now), errors.total()));
+        for (Event event : errors.events()) {
+            if ((proxyId < 0 || proxyId == event.proxy().id())
+                    && !side.equals(event.isRequest() ? "response" : "request")) {
+                out.append(heading(event));
+                dump(event.head().octets(), out);
+            }
+        }
+        return out.toString();
+    }
+
+    private static String heading(Event event) {
+        String frontend = named("frontend", event.frontend());
+        String backend = named("backend", event.backend());
+        String between =
+                event.isRequest()
+                        ? frontend + ": invalid request\n  " + backend
+                        : backend + ": invalid response\n  " + frontend;
+        CapturedErrors.Head head = event.head();
+        return " \n[%s] %s, %s, event #%d, src %s\n"
+                        .formatted(
+                                TIME.format(event.time()),
+                                between,
+                                named("server", event.server()),
+                                event.number(),
+                                event.source())
+                + "  len %d, error at position %d: %s\n  \n"
+                        .formatted(head.octets().length(), head.position(), head.violation());
+    }
+
+    private static String named(String kind, Party party) {
+        return "%s %s (#%d)".formatted(kind, party.name(), party.id());
+    }
+
+    /** Each line after its offset; a plus marks the rest of a long one. */
+    private static void dump(String octets, StringBuilder out) {
+        int at = 0;
+        while (at < octets.length()) {
+            boolean continued = at > 0 && octets.charAt(at - 1) != '\n';
+            out.append("  %05d%c ".formatted(at, continued ? '+' : ' '));
+            int end = out.length() + LINE_CHARS;
+            char last;
+            do {
+                last = octets.charAt(at++);
+                out.append(printable(last));
+            } while (last != '\n' && at < octets.length() && out.length() < end);
+            out.append('\n');
+        }
+    }
+
+    private static String printable(char octet) {
+        return switch (octet) {
+            case '\t' -> "\\t";
+            case '\n' -> "\\n";
+            case '\r' -> "\\r";
+            case '\\' -> "\\\\";
+            default ->
+                    octet >= ' ' && octet <= '~'
+                            ? String.valueOf(octet)
+                            : "\\x%02X".formatted((int) octet);
+        };
+    }
+}

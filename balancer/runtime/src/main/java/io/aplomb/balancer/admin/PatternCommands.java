@@ -1,0 +1,282 @@
+package io.aplomb.balancer.admin;
+
+import io.aplomb.balancer.expr.pattern.BadPatternException;
+import io.aplomb.balancer.expr.pattern.PatternEntry;
+import io.aplomb.balancer.expr.pattern.PatternSet;
+import io.aplomb.balancer.expr.pattern.PatternSets;
+import io.aplomb.balancer.expr.pattern.PatternView;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.RefusedChangeException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands on ACLs and maps (management manual 9.3 "add acl" and so on) with HAProxy 2.6's
+ * answers. Any thread.
+ */
+final class PatternCommands {
+
+    private static final String REFERENCE = "#0x";
+    private static final String NOT_FOUND = "Key not found.\n";
+
+    private final PatternSets sets;
+    private final boolean map;
+
+    /**
+     * @param map whether the command names a map, not an ACL
+     */
+    PatternCommands(PatternSets sets, boolean map) {
+        this.sets = sets;
+        this.map = map;
+    }
+
+    /** What follows the command's words: {@code [@VERSION] SET KEY VALUE}. */
+    private record Call(@Nullable Integer version, List<String> words) {
+
+        static Call of(List<String> rest) {
+            if (rest.isEmpty() || !rest.getFirst().startsWith("@")) {
+                return new Call(null, rest);
+            }
+            Long number = Numbers.natural(rest.getFirst().substring(1));
+            int version = number == null ? 0 : number.intValue();
+            return new Call(version, rest.subList(1, rest.size()));
+        }
+
+        int versionOf(PatternSet set) {
+            return version == null ? set.currentVersion() : version;
+        }
+    }
+
+    String show(List<String> rest) {
+        Call call = Call.of(rest);
+        if (rest.isEmpty()) {
+            return list();
+        }
+        PatternSet set = set(call.words);
+        if (set == null) {
+            return unknown();
+        }
+        StringBuilder out = new StringBuilder();
+        for (PatternEntry entry : set.entries(call.versionOf(set))) {
+            String value = entry.text();
+            out.append("0x").append(Long.toHexString(entry.number())).append(' ');
+            out.append(entry.pattern());
+            out.append(value == null ? "" : " " + value).append('\n');
+        }
+        return out.toString();
+    }
+
+    private String list() {
+        StringBuilder out = new StringBuilder("# id (file) description\n");
+        sets.numbered()
+                .forEach(
+                        (number, set) -> {
+                            if (isMine(set)) {
+                                out.append(line(number, set));
+                            }
+                        });
+        return out.toString();
+    }
+
+    private static String line(int number, PatternSet set) {
+        String file = set.file();
+        return "%d (%s) %s. curr_ver=%d next_ver=%d entry_cnt=%d\n"
+                .formatted(
+                        number,
+                        file == null ? "" : file,
+                        set.description(),
+                        set.currentVersion(),
+                        set.newestVersion(),
+                        set.size());
+    }
+
+    String get(List<String> words) {
+        if (words.size() < 2) {
+            return "Missing %s identifier and/or key.\n".formatted(kind());
+        }
+        PatternSet set = set(words);
+        if (set == null) {
+            return unknown();
+        }
+        StringBuilder out = new StringBuilder();
+        for (PatternView view : set.views()) {
+            out.append("type=").append(view.method().word());
+            out.append(", case=").append(view.ignoresCase() ? "insensitive" : "sensitive");
+            Value value = Value.of(words.get(1)).castTo(view.method().compares());
+            PatternEntry found = value == null ? null : view.find(value);
+            out.append(map ? ", found=" : ", match=").append(found == null ? "no" : "yes");
+            if (found != null) {
+                out.append(view.isTree() ? ", idx=tree" : ", idx=list");
+                out.append(map ? ", key=\"" : ", pattern=\"").append(found.pattern()).append('"');
+                out.append(map ? value(view, found) : "");
+            }
+            out.append('\n');
+        }
+        return out.toString();
+    }
+
+    private static String value(PatternView view, PatternEntry found) {
+        return view.output() == null
+                ? ", value=none"
+                : ", value=\"%s\", type=\"%s\"".formatted(found.text(), view.output().label());
+    }
+
+    /**
+     * @param payload lines of a key and a value, or null when the words say it
+     */
+    String add(List<String> rest, @Nullable String payload) {
+        Call call = Call.of(rest);
+        int needed = map && payload == null ? 3 : payload == null ? 2 : 1;
+        if (call.words.size() < needed) {
+            return map
+                    ? "'add map' expects three parameters (map identifier, key and value) or one"
+                            + " parameter (map identifier) and a payload\n"
+                    : "'add acl' expects two parameters: ACL identifier and pattern.\n";
+        }
+        PatternSet set = set(call.words);
+        if (set == null) {
+            return unknown();
+        }
+        if (!map && set.isMap()) {
+            return "This ACL is shared with a map containing samples. You must use the command"
+                    + " 'add map' to add values.\n";
+        }
+        int version = call.versionOf(set);
+        if (version > set.newestVersion()) {
+            return "Version number in the future, please use 'prepare %s' before.\n"
+                    .formatted(map ? "map" : "acl");
+        }
+        try {
+            if (payload != null) {
+                return addAll(set, version, payload);
+            }
+            set.add(version, call.words.get(1), map ? call.words.get(2) : null);
+            return "";
+        } catch (BadPatternException wrong) {
+            return wrong.reason() + ".\n";
+        }
+    }
+
+    private String addAll(PatternSet set, int version, String payload) throws BadPatternException {
+        for (String line : payload.lines().map(String::strip).filter(l -> !l.isEmpty()).toList()) {
+            String[] columns = map ? line.split("[ \t]+", 2) : new String[] {line};
+            if (map && columns.length < 2) {
+                return "Missing value for key '%s'.\n".formatted(line);
+            }
+            set.add(version, columns[0], map ? columns[1] : null);
+        }
+        return "";
+    }
+
+    /** Maps only. */
+    String change(List<String> words) throws RefusedChangeException {
+        if (words.size() < 3) {
+            return "'set map' expects three parameters: map identifier, key and value.\n";
+        }
+        PatternSet set = set(words);
+        if (set == null) {
+            return unknown();
+        }
+        String key = words.get(1);
+        try {
+            boolean done =
+                    key.startsWith(REFERENCE)
+                            ? set.set(entry(key), words.get(2))
+                            : set.set(key, words.get(2));
+            String missing = key.startsWith(REFERENCE) ? "key or pattern" : "entry";
+            return done ? "" : missing + " not found.\n";
+        } catch (BadPatternException wrong) {
+            return wrong.reason() + ".\n";
+        }
+    }
+
+    String delete(List<String> words) throws RefusedChangeException {
+        if (words.size() < 2) {
+            return "This command expects two parameters: %s identifier and key.\n"
+                    .formatted(kind());
+        }
+        PatternSet set = set(words);
+        if (set == null) {
+            return unknown();
+        }
+        String key = words.get(1);
+        boolean done = key.startsWith(REFERENCE) ? set.remove(entry(key)) : set.remove(key);
+        return done ? "" : NOT_FOUND;
+    }
+
+    String clear(List<String> rest) {
+        Call call = Call.of(rest);
+        if (call.words.isEmpty()) {
+            return missing();
+        }
+        PatternSet set = set(call.words);
+        if (set == null) {
+            return unknown();
+        }
+        set.clear(call.versionOf(set));
+        return "";
+    }
+
+    String prepare(List<String> words) {
+        PatternSet set = set(words);
+        return set == null ? unknown() : "New version created: " + set.prepare() + "\n";
+    }
+
+    String commit(List<String> rest) {
+        Call call = Call.of(rest);
+        if (call.version == null) {
+            return "Missing version number.\n";
+        }
+        if (call.words.isEmpty()) {
+            return missing();
+        }
+        PatternSet set = set(call.words);
+        if (set == null) {
+            return unknown();
+        }
+        return set.commit(call.version) ? "" : "Version number out of range.\n";
+    }
+
+    /** The set that the first word names: {@code #NUMBER} or a file. */
+    private @Nullable PatternSet set(List<String> words) {
+        String name = words.isEmpty() ? "" : words.getFirst();
+        Long number = name.startsWith("#") ? Numbers.natural(name.substring(1)) : null;
+        for (Map.Entry<Integer, PatternSet> one : sets.numbered().entrySet()) {
+            boolean named =
+                    number == null
+                            ? name.equals(one.getValue().file())
+                            : one.getKey().longValue() == number;
+            if (named && isMine(one.getValue())) {
+                return one.getValue();
+            }
+        }
+        return null;
+    }
+
+    /** The entry's number in {@code #0x1a2b}. */
+    private static long entry(String reference) throws RefusedChangeException {
+        try {
+            return Long.decode(reference.substring(1));
+        } catch (NumberFormatException none) {
+            throw new RefusedChangeException(
+                    "Malformed identifier. Please use #<id> or <file>.\n", none);
+        }
+    }
+
+    private boolean isMine(PatternSet set) {
+        return map ? set.isMap() : set.isAcl();
+    }
+
+    private String kind() {
+        return map ? "map" : "ACL";
+    }
+
+    private String missing() {
+        return "Missing %s identifier.\n".formatted(kind());
+    }
+
+    private String unknown() {
+        return "Unknown %s identifier. Please use #<id> or <file>.\n".formatted(kind());
+    }
+}

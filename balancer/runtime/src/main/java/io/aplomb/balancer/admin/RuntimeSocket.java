@@ -1,0 +1,94 @@
+package io.aplomb.balancer.admin;
+
+import io.aplomb.balancer.model.StatsSocket;
+import io.aplomb.balancer.state.Gauge;
+import io.aplomb.balancer.transport.Admission;
+import io.aplomb.balancer.transport.Listener;
+import io.aplomb.balancer.transport.Loop;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Who comes in by one {@code stats socket}: a {@link CommandConversation} each, with the rights the
+ * line gives. Event loops.
+ */
+public final class RuntimeSocket implements Admission {
+
+    /** Whoever is one too many waits in the kernel's queue and is looked at again so often. */
+    private static final long ASK_AGAIN_MS = 100;
+
+    /** As HAProxy's. */
+    private static final int MASTER_CALLERS = 10;
+
+    /** HAProxy lets them be silent for ever. */
+    private static final long MASTER_TIMEOUT_MS = 24 * 3_600_000L;
+
+    private final StatsSocket socket;
+    private final Limits limits;
+    private final Supplier<RuntimeCommands> commands;
+    private final Function<RuntimeCommands, Respondent> respondents;
+
+    /**
+     * What all sockets of the process have in common.
+     *
+     * @param open conversations going on
+     * @param maxOpen how many there may be ({@code stats maxconn})
+     * @param timeoutMs how long one may be silent ({@code stats timeout})
+     */
+    public record Limits(Gauge open, int maxOpen, long timeoutMs) {}
+
+    /**
+     * @param commands asked for at each connection, not before
+     */
+    public RuntimeSocket(StatsSocket socket, Limits limits, Supplier<RuntimeCommands> commands) {
+        this(socket, limits, commands, runtime -> runtime::run);
+    }
+
+    private RuntimeSocket(
+            StatsSocket socket,
+            Limits limits,
+            Supplier<RuntimeCommands> commands,
+            Function<RuntimeCommands, Respondent> respondents) {
+        this.socket = socket;
+        this.limits = limits;
+        this.commands = commands;
+        this.respondents = respondents;
+    }
+
+    /** The master socket ({@code -S}). */
+    public static RuntimeSocket ofMaster(
+            StatsSocket socket,
+            Supplier<RuntimeCommands> commands,
+            MasterControl control,
+            String version) {
+        return new RuntimeSocket(
+                socket,
+                new Limits(new Gauge(), MASTER_CALLERS, MASTER_TIMEOUT_MS),
+                commands,
+                runtime -> new MasterConversation(runtime, control, version));
+    }
+
+    @Override
+    public long tryEnter() {
+        return limits.open().tryIncrement(limits.maxOpen()) ? 0 : ASK_AGAIN_MS;
+    }
+
+    @Override
+    public void accepted(Listener listener, Channel connection, Loop loop) {
+        RuntimeCommands runtime = commands.get();
+        connection.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        connection
+                .pipeline()
+                .addLast(
+                        new CommandConversation(
+                                runtime,
+                                respondents.apply(runtime),
+                                new CommandSession(socket, limits.timeoutMs()),
+                                loop,
+                                socket.bind().id(),
+                                limits.open()::decrement));
+        loop.adopt(connection);
+    }
+}

@@ -1,0 +1,238 @@
+package io.aplomb.balancer.admin;
+
+import static io.aplomb.balancer.admin.CommandSyntax.word;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.RefusedChangeException;
+import io.aplomb.balancer.observability.stats.ServerAction;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.HealthEffect;
+import io.aplomb.balancer.upstream.health.WantedNumber;
+import io.aplomb.base.net.IpAddress;
+import java.util.List;
+import java.util.function.Function;
+
+/** Commands about one server, named {@code backend/server}. */
+final class ServerCommands {
+
+    private static final int MAX_PORT = 65_535;
+    private static final String BY = " by 'stats socket command'\n";
+    private static final String WEIGHT_EXPECTED = "Require <weight> or <weight%>.\n";
+
+    private final RuntimeCommands.Surroundings around;
+    private final CheckCommands checks;
+
+    ServerCommands(RuntimeCommands.Surroundings around, CheckCommands checks) {
+        this.around = around;
+        this.checks = checks;
+    }
+
+    String enable(List<String> rest) {
+        return with(rest, server -> apply(ServerAction.READY, server));
+    }
+
+    String disable(List<String> rest) {
+        return with(rest, server -> apply(ServerAction.MAINT, server));
+    }
+
+    String getWeight(List<String> rest) {
+        return with(
+                rest,
+                server ->
+                        "%d (initial %d)\n".formatted(server.userWeight(), server.initialWeight()));
+    }
+
+    String setWeight(List<String> rest) {
+        return with(rest, server -> weigh(server, rest.subList(1, rest.size())));
+    }
+
+    String setMaxConn(List<String> rest) {
+        return with(
+                rest,
+                server -> {
+                    if (rest.size() < 2) {
+                        return "Require <maxconn>.\n";
+                    }
+                    WantedNumber wanted = WantedNumber.maxConn(rest.get(1));
+                    String refusal = wanted.refusal();
+                    if (refusal != null) {
+                        return refusal;
+                    }
+                    HealthEffect limit = new HealthEffect.LimitConnections(wanted.value());
+                    around.control().change(server, _ -> List.of(limit));
+                    return "";
+                });
+    }
+
+    String shutdownSessions(List<String> rest) {
+        return with(rest, server -> apply(ServerAction.KILL_SESSIONS, server));
+    }
+
+    String set(List<String> rest) {
+        return with(
+                rest,
+                server -> {
+                    String what = rest.size() > 1 ? rest.get(1) : "";
+                    List<String> values = rest.subList(Math.min(2, rest.size()), rest.size());
+                    return switch (what) {
+                        case "state" -> state(server, values);
+                        case "health" -> health(server, values);
+                        case "weight" -> weigh(server, values);
+                        case "addr" -> address(server, values);
+                        case "agent",
+                                "agent-addr",
+                                "agent-port",
+                                "agent-send",
+                                "check-addr",
+                                "check-port" ->
+                                checks.set(what, server, values);
+                        case "fqdn" -> rename(server, values);
+                        case "ssl" -> tls(server, values);
+                        default ->
+                                "usage: set server <backend>/<server> addr | agent | agent-addr |"
+                                        + " agent-port | agent-send | check-addr | check-port |"
+                                        + " fqdn | health | ssl | state | weight\n";
+                    };
+                });
+    }
+
+    private String rename(ServerRuntime server, List<String> values) {
+        if (values.isEmpty()) {
+            return "set server <b>/<s> fqdn requires a FQDN.\n";
+        }
+        String before = server.hostName();
+        String wanted = values.getFirst();
+        if (wanted.equals(before)) {
+            return "no need to change the FDQN" + BY; // HAProxy's spelling
+        }
+        try {
+            around.changes().get().rename(server, wanted);
+            return "%s/%s changed its FQDN from %s to %s%s"
+                    .formatted(
+                            server.backendRuntime().name(),
+                            server.name(),
+                            before == null ? "(null)" : before,
+                            wanted,
+                            BY);
+        } catch (RefusedChangeException refused) {
+            return refused.reason();
+        }
+    }
+
+    private String tls(ServerRuntime server, List<String> values) {
+        if (values.isEmpty() || !values.getFirst().matches("on|off")) {
+            return "'set server <srv> ssl' expects 'on' or 'off'.\n";
+        }
+        try {
+            around.changes().get().useTls(server, values.getFirst().equals("on"));
+            return "server ssl setting updated.\n";
+        } catch (RefusedChangeException refused) {
+            return refused.reason();
+        }
+    }
+
+    private String state(ServerRuntime server, List<String> values) {
+        return switch (values.isEmpty() ? "" : values.getFirst()) {
+            case "ready" -> apply(ServerAction.READY, server);
+            case "drain" -> apply(ServerAction.DRAIN, server);
+            case "maint" -> apply(ServerAction.MAINT, server);
+            default -> "'set server <srv> state' expects 'ready', 'drain' and 'maint'.\n";
+        };
+    }
+
+    private String health(ServerRuntime server, List<String> values) {
+        if (server.config().track() != null) {
+            return "cannot change health on a tracking server.\n";
+        }
+        return switch (values.isEmpty() ? "" : values.getFirst()) {
+            case "up" -> apply(ServerAction.HEALTH_UP, server);
+            case "stopping" -> apply(ServerAction.HEALTH_STOPPING, server);
+            case "down" -> apply(ServerAction.HEALTH_DOWN, server);
+            default -> "'set server <srv> health' expects 'up', 'stopping', or 'down'.\n";
+        };
+    }
+
+    private String apply(ServerAction action, ServerRuntime server) {
+        action.apply(server, around.control());
+        return "";
+    }
+
+    private String weigh(ServerRuntime server, List<String> values) {
+        if (values.isEmpty()) {
+            return WEIGHT_EXPECTED;
+        }
+        WantedNumber wanted =
+                WantedNumber.weight(
+                        values.getFirst(),
+                        server.initialWeight(),
+                        server.backendRuntime().part().hasFixedWeights());
+        String refusal = wanted.refusal();
+        if (refusal != null) {
+            return refusal;
+        }
+        around.control().change(server, health -> health.weigh(wanted.value()));
+        return "";
+    }
+
+    /** {@code addr ADDRESS [port PORT]}. */
+    private String address(ServerRuntime server, List<String> values) {
+        if (values.isEmpty()) {
+            return "set server <b>/<s> addr requires an address and optionally a port.\n";
+        }
+        IpAddress wanted = IpAddress.parse(values.getFirst());
+        if (wanted == null) {
+            return "Invalid addr '" + values.getFirst() + "'" + BY;
+        }
+        if (!(server.endpoint() instanceof EndpointSpec.Inet
+                || server.endpoint() instanceof EndpointSpec.Host)) {
+            return "Update for the current server address family is only supported through configuration file"
+                    + BY;
+        }
+        IpAddress before = server.address();
+        String told =
+                wanted.equals(before)
+                        ? "no need to change the addr"
+                        : "IP changed from '%s' to '%s'"
+                                .formatted(before == null ? "(none)" : before, wanted);
+        if (word(values, 1).equals("port")) {
+            told += ", " + moveToPort(server, wanted, word(values, 2));
+        }
+        server.moveTo(new EndpointSpec.Inet(wanted, server.port()));
+        around.control()
+                .change(
+                        server,
+                        health ->
+                                health.nameFound(
+                                        String.valueOf(server.hostName()),
+                                        around.control().nowMs()));
+        return told + BY;
+    }
+
+    /** With a sign it is an offset to the port that the client came to. */
+    private static String moveToPort(ServerRuntime server, IpAddress address, String text) {
+        if (!text.matches("[-+]?[0-9]{1,5}") || Math.abs(Integer.parseInt(text)) > MAX_PORT) {
+            return "problem converting port '%s' to an int".formatted(text);
+        }
+        int number = Integer.parseInt(text);
+        boolean relative = !Character.isDigit(text.charAt(0));
+        if (relative && server.checkTarget().port() == 0) {
+            return "can't change <port> to port map because it is incompatible with current health check port configuration (use 'port' statement from the 'server' directive.";
+        }
+        String before = portText(server);
+        server.portOffset(relative ? number : 0);
+        server.moveTo(new EndpointSpec.Inet(address, relative ? 0 : number));
+        return before.equals(portText(server))
+                ? "no need to change the port"
+                : "port changed from '%s' to '%s'".formatted(before, portText(server));
+    }
+
+    private static String portText(ServerRuntime server) {
+        return server.portOffset() == 0
+                ? Integer.toString(server.port())
+                : "%+d".formatted(server.portOffset());
+    }
+
+    private String with(List<String> rest, Function<ServerRuntime, String> command) {
+        return NamedServer.with(around, rest, command);
+    }
+}

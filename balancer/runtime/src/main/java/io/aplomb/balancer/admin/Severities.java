@@ -1,0 +1,50 @@
+package io.aplomb.balancer.admin;
+
+import io.aplomb.balancer.model.StatsSocket.SeverityOutput;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * {@code severity-output}: the syslog severity in front of feedback; dumps have none. A command
+ * that changes something answers nothing, one of a few known sentences, or why not.
+ */
+final class Severities {
+    private static final Pattern DONE =
+            Pattern.compile(
+                    "All traces |Supported |New |Transaction |Server deleted|Backend (published|unpublished|deleted)|\\S+-mode is |OCSP Response updated|TLS ticket key updated|.* deleted( in .*)?!");
+    private static final Pattern MOVED =
+            Pattern.compile(
+                    "IP changed |no need to change |\\S+ changed its FQDN|server ssl setting|[Ii]nvalid addr |provided port |\\w+ checks are not enabled on this server$");
+    private static final Pattern PROGRESS = Pattern.compile("HTTP/|\\.|Committing |Inserting ");
+    private static final Pattern NO_DUMP =
+            Pattern.compile(
+                    "No such |Require |Missing |Unknown (?!command)|Can't |Permission denied|Variable not found");
+
+    private Severities() {}
+
+    static String mark(Command command, String answer, SeverityOutput form) {
+        if (form == SeverityOutput.NONE || answer.isEmpty() || begins(answer, PROGRESS)) {
+            return answer;
+        }
+        boolean number = form == SeverityOutput.NUMBER;
+        String info = (number ? "[6]: " : "[info]: ") + answer;
+        if (Set.of("show", "get", "help").contains(command.words().getFirst())
+                || command == Command.ACME_STATUS) {
+            if (!begins(answer, NO_DUMP)) {
+                return switch (command) {
+                    case SHOW_VERSION, SHOW_CLI_LEVEL, GET_VAR, HELP -> info;
+                    default -> answer;
+                };
+            }
+        } else if (begins(answer, DONE)) {
+            return info;
+        } else if (begins(answer, MOVED)) {
+            return (number ? "[4]: " : "[warning]: ") + answer;
+        }
+        return (number ? "[3]: " : "[err]: ") + answer;
+    }
+
+    private static boolean begins(String answer, Pattern pattern) {
+        return pattern.matcher(answer).lookingAt();
+    }
+}

@@ -1,0 +1,234 @@
+package io.aplomb.balancer.admin;
+
+import static io.aplomb.balancer.admin.CommandSyntax.word;
+
+import io.aplomb.balancer.admin.dynamic.StateText;
+import io.aplomb.balancer.model.StatsSocket;
+import io.aplomb.balancer.observability.stats.InfoText;
+import io.aplomb.balancer.observability.stats.StatsFilter;
+import io.aplomb.balancer.observability.stats.StatsJson;
+import io.aplomb.balancer.observability.stats.StatsSnapshot;
+import io.aplomb.balancer.observability.stats.StatsText;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.PoolFigures;
+import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.base.net.IpAddress;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The commands that only show. */
+final class ShowCommands {
+
+    private static final String NO_BACKEND = "Can't find backend.\n";
+
+    private final RuntimeCommands.Surroundings around;
+
+    ShowCommands(RuntimeCommands.Surroundings around) {
+        this.around = around;
+    }
+
+    private RunningProxies running() {
+        return around.running().get();
+    }
+
+    /** {@code show stat [domain <proxy|resolvers>] ...}. */
+    String statistics(List<String> rest) {
+        if (!word(rest, 0).equals("domain")) {
+            return ofProxies(rest);
+        }
+        return switch (word(rest, 1)) {
+            case "proxy" -> ofProxies(rest.subList(2, rest.size()));
+            case "resolvers" ->
+                    rest.contains("json")
+                            ? "Resolvers are shown as CSV or 'typed' only.\n"
+                            : ResolverText.statistics(
+                                    around.nameServers().get(), rest.contains("typed"));
+            default -> "Invalid statistics domain.\n";
+        };
+    }
+
+    /** {@code show stat [<iid>|<proxy> <type> <sid>] [desc|json|typed|up|no-maint]*}. */
+    private String ofProxies(List<String> rest) {
+        StatsSnapshot snapshot = around.statistics().read(running());
+        int proxyId = -1;
+        int types = -1;
+        int id = -1;
+        if (rest.size() >= 3 && isNumber(rest.get(1)) && isNumber(rest.get(2))) {
+            proxyId = isNumber(rest.getFirst()) ? number(rest.getFirst()) : idOf(rest.getFirst());
+            if (proxyId == 0) {
+                return "No such proxy.\n";
+            }
+            types = number(rest.get(1));
+            id = number(rest.get(2));
+        }
+        boolean up = rest.contains("up");
+        boolean withoutMaintenance = rest.contains("no-maint");
+        StatsFilter filter = new StatsFilter(proxyId, types, id, up, withoutMaintenance);
+        if (rest.contains("json")) {
+            return StatsJson.stats(snapshot, filter);
+        }
+        return rest.contains("typed")
+                ? StatsText.typed(snapshot, filter, rest.contains("desc"))
+                : StatsText.csv(snapshot, filter);
+    }
+
+    private static boolean isNumber(String text) {
+        return text.equals("-1") || Numbers.natural(text) != null;
+    }
+
+    private static int number(String text) {
+        Long number = Numbers.natural(text);
+        return number == null || number > Integer.MAX_VALUE ? -1 : number.intValue();
+    }
+
+    private int idOf(String proxyName) {
+        return running().sections().stream()
+                .filter(
+                        proxy ->
+                                proxy.name().equals(proxyName)
+                                        || proxyName.equals("#" + proxy.id()))
+                .mapToInt(proxy -> proxy.id())
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** {@code show info [typed|json|desc]*}. */
+    String info(List<String> rest) {
+        StatsSnapshot snapshot = around.statistics().read(running());
+        if (rest.contains("json")) {
+            return StatsJson.info(snapshot);
+        }
+        boolean described = rest.contains("desc");
+        return rest.contains("typed")
+                ? InfoText.typed(snapshot, described)
+                : InfoText.plain(snapshot, described);
+    }
+
+    String schema() {
+        return StatsJson.schema();
+    }
+
+    String backends() {
+        StringBuilder out = new StringBuilder("# name\n");
+        running().backends().forEach(backend -> out.append(backend.name()).append('\n'));
+        return out.toString();
+    }
+
+    /** {@code show env [NAME]}: what the configuration was read with. */
+    String environment(List<String> rest) {
+        Map<String, String> environment = new TreeMap<>(running().config().environment());
+        if (rest.isEmpty()) {
+            StringBuilder out = new StringBuilder();
+            environment.forEach((name, value) -> out.append(name + "=" + value + "\n"));
+            return out.toString();
+        }
+        String value = environment.get(rest.getFirst());
+        return value == null ? "Variable not found\n" : rest.getFirst() + "=" + value + "\n";
+    }
+
+    /** {@code show errors [<iid>|<proxy>] [request|response]}. */
+    String errors(List<String> rest) {
+        if (!rest.isEmpty() && !isNumber(rest.getFirst()) && idOf(rest.getFirst()) == 0) {
+            return "No such proxy.\n";
+        }
+        String proxy = rest.isEmpty() ? "-1" : rest.getFirst();
+        return ErrorText.of(
+                running().errors(),
+                isNumber(proxy) ? number(proxy) : idOf(proxy),
+                rest.size() > 1 ? rest.get(1) : "",
+                Instant.now());
+    }
+
+    /** {@code show cli sockets}. */
+    String sockets() {
+        StringBuilder out = new StringBuilder("# socket lvl processes\n");
+        for (StatsSocket socket : running().config().global().statsSockets()) {
+
+            out.append(
+                    "%s %s all\n"
+                            .formatted(
+                                    socket.address(),
+                                    socket.level().name().toLowerCase(Locale.ROOT)));
+        }
+        return out.toString();
+    }
+
+    private @Nullable Collection<BackendRuntime> backends(List<String> rest) {
+        if (rest.isEmpty()) {
+            return running().backends();
+        }
+        BackendRuntime backend = NamedServer.backend(running(), rest.getFirst());
+        return backend == null ? null : List.of(backend);
+    }
+
+    /** {@code show servers conn}. */
+    String serverConnections(List<String> rest) {
+        Collection<BackendRuntime> backends = backends(rest);
+        if (backends == null) {
+            return NO_BACKEND;
+        }
+        StringBuilder out =
+                new StringBuilder(
+                        "# bkname/svname bkid/svid addr port - purge_delay used_cur used_max"
+                                + " need_est unsafe_nb safe_nb idle_lim idle_cur idle_per_thr["
+                                + running().loops()
+                                + "]\n");
+        for (BackendRuntime backend : backends) {
+            for (ServerRuntime server : backend.servers()) {
+                out.append(connections(backend, server));
+            }
+        }
+        return out.toString();
+    }
+
+    private static String connections(BackendRuntime backend, ServerRuntime server) {
+        int idle = server.idleConnections().current();
+        int proven = server.pools().proven();
+        return "%s/%s %d/%d %s %d - %d %d %d %d %d %d %d %d %s\n"
+                .formatted(
+                        backend.name(),
+                        server.name(),
+                        backend.id(),
+                        server.id(),
+                        address(server),
+                        server.port(),
+                        server.config().poolPurgeDelayMs(),
+                        server.usedConnections().current(),
+                        server.connectionDemand(PoolFigures::peak),
+                        server.connectionDemand(PoolFigures::needed),
+                        Math.max(0, idle - proven),
+                        proven,
+                        server.config().poolMaxConn(),
+                        idle,
+                        server.pools()
+                                .idle()
+                                .mapToObj(Integer::toString)
+                                .collect(Collectors.joining(" ")));
+    }
+
+    /** {@code show servers state}, version 1 of the format, as a state file has it. */
+    String serverStates(List<String> rest) {
+        Collection<BackendRuntime> backends = backends(rest);
+        if (backends == null) {
+            return NO_BACKEND;
+        }
+        return StateText.of(backends, around.control().nowMs());
+    }
+
+    private static String address(ServerRuntime server) {
+        IpAddress address = server.address();
+        return address == null ? "-" : address.toString();
+    }
+
+    /** {@code show cache}. */
+    String caches() {
+        return running().describeCaches();
+    }
+}

@@ -1,0 +1,167 @@
+package io.aplomb.balancer.admin.httpclient;
+
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.model.HttpClientSettings;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.BodyReader;
+import io.aplomb.http.Compliance;
+import io.aplomb.http.Dialect;
+import io.aplomb.http.Framing;
+import io.aplomb.http.HeadLimits;
+import io.aplomb.http.HeadParser;
+import io.aplomb.http.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/** The command {@code httpclient}: one request of HTTP/1.1 on a connection of its own. Blocks. */
+public final class SingleRequest {
+    private static final HeadLimits LIMITS = HeadLimits.DEFAULT.in(Dialect.HAPROXY);
+    private static final String REFUSAL = "Can't start the HTTP client";
+    private static final int PATIENCE_MS = 30_000;
+
+    /** A response is held in memory whole. */
+    private static final int MAX_RESPONSE_BYTES = 4 << 20;
+
+    private static final int READ_BYTES = 16_384;
+    private static final int FIRST_FINAL_STATUS = 200;
+
+    private final HttpHead request = new HttpHead(LIMITS);
+    private final HttpHead response = new HttpHead(LIMITS);
+    private final ByteBuf in = Unpooled.wrappedBuffer(new byte[MAX_RESPONSE_BYTES]).clear();
+    private final StringBuilder text = new StringBuilder();
+    private final long startNs = System.nanoTime();
+
+    private SingleRequest() {}
+
+    /**
+     * The response with its body decoded, or as much as came and why no more.
+     *
+     * @param words method and URI
+     */
+    public static String run(
+            HttpClientSettings settings, List<String> words, @Nullable String body) {
+        if (words.size() < 2) {
+            return REFUSAL + ": not enough parameters.\n";
+        }
+        SingleRequest exchange = new SingleRequest();
+        try {
+            URI uri = URI.create(words.get(1));
+            if (uri.getHost() == null || !words.get(1).matches("https?://.*")) {
+                return REFUSAL + ".\n";
+            }
+            exchange.perform(
+                    new Connector(settings), uri, exchange.encode(words.getFirst(), uri, body));
+        } catch (IllegalArgumentException malformed) {
+            return REFUSAL + ".\n";
+        } catch (IOException | GeneralSecurityException failure) {
+            exchange.text
+                    .append(exchange.text.isEmpty() ? "" : "\n")
+                    .append("The request failed: " + failure.getMessage() + "\n");
+        }
+        return Octets.decodeUtf8(exchange.text.toString());
+    }
+
+    private byte[] encode(String method, URI uri, @Nullable String body) {
+        byte[] content = body == null ? new byte[0] : body.getBytes(StandardCharsets.UTF_8);
+        String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+        request.startRequest(
+                method, uri.getRawQuery() == null ? path : path + "?" + uri.getRawQuery(), 1);
+        request.add("host", uri.getHost() + (uri.getPort() < 0 ? "" : ":" + uri.getPort()));
+        request.add("accept", "*/*");
+        request.add("user-agent", "HAProxy");
+        if (body != null) {
+            request.add("content-length", Integer.toString(content.length));
+        }
+        ByteBuf out = Unpooled.buffer(request.encodedBytes() + content.length);
+        request.encodeTo(out);
+        return ByteBufUtil.getBytes(out.writeBytes(content));
+    }
+
+    private void perform(Connector connector, URI uri, byte[] octets)
+            throws IOException, GeneralSecurityException {
+        try (Socket plain = connector.connect(uri)) {
+            plain.setSoTimeout(PATIENCE_MS);
+            Socket socket =
+                    uri.getScheme().equals("https")
+                            ? secured(plain, uri.getHost(), connector)
+                            : plain;
+            socket.getOutputStream().write(octets);
+            readHead(socket.getInputStream());
+            readBody(socket.getInputStream());
+        }
+    }
+
+    private static Socket secured(Socket plain, String host, Connector connector)
+            throws IOException, GeneralSecurityException {
+        SSLSocket tls =
+                (SSLSocket)
+                        connector
+                                .tls()
+                                .getSocketFactory()
+                                .createSocket(plain, host, plain.getPort(), true);
+        if (connector.settings().verifies()) {
+            SSLParameters parameters = tls.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            tls.setSSLParameters(parameters);
+        }
+        return tls;
+    }
+
+    private void readHead(InputStream from) throws IOException {
+        do {
+            HeadParser parser = HeadParser.ofResponses(LIMITS, Compliance.RELAXED);
+            HeadParser.Result parsed = parser.parse(in, response);
+            while (parsed == HeadParser.Result.NEED_MORE && readMore(from)) {
+                parsed = parser.parse(in, response);
+            }
+            if (parsed != HeadParser.Result.COMPLETE) {
+                throw new IOException("no response of HTTP/1");
+            }
+        } while (response.status() < FIRST_FINAL_STATUS);
+        text.append(
+                "HTTP/1.%d %d %s\n"
+                        .formatted(response.minorVersion(), response.status(), response.reason()));
+        for (int i = 0; i < response.fieldCount(); i++) {
+            text.append(
+                    response.name(i).toLowerCase(Locale.ROOT) + ": " + response.value(i) + "\r\n");
+        }
+        text.append("\r\n");
+    }
+
+    private void readBody(InputStream from) throws IOException {
+        BodyKind framing = Framing.ofResponse(response, request.methodToken());
+        BodyReader reader = new BodyReader();
+        reader.begin(framing, response.contentLength(), Compliance.RELAXED);
+        int count;
+        do {
+            count = reader.nextData(in);
+            text.append(in.readCharSequence(Math.max(0, count), StandardCharsets.ISO_8859_1));
+        } while (count > 0
+                || (count != BodyReader.ERROR && !reader.isFinished() && readMore(from)));
+        if (!reader.isFinished() && framing != BodyKind.UNTIL_CLOSE) {
+            throw new IOException("the body is incomplete");
+        }
+    }
+
+    /** False at the end of the stream. */
+    private boolean readMore(InputStream from) throws IOException {
+        if (!in.isWritable()
+                || TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) > PATIENCE_MS) {
+            throw new IOException("the response is too long");
+        }
+        return in.writeBytes(from, Math.min(READ_BYTES, in.writableBytes())) >= 0;
+    }
+}

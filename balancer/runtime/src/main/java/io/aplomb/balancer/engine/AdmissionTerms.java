@@ -1,0 +1,97 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.balancer.expr.acl.Acl;
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.acl.Criterion;
+import io.aplomb.balancer.expr.pattern.PatternSet;
+import io.aplomb.balancer.expr.pattern.PatternView;
+import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.Rule;
+import io.aplomb.balancer.model.TcpAction;
+import io.aplomb.balancer.transport.TlsContexts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that a configuration decides once for a connection, before its first request. A reload moves
+ * a kept connection to the new configuration only where this is the same. The rules are compared,
+ * not run again: they count, and read rates that are past.
+ */
+final class AdmissionTerms {
+
+    private record Greeting(
+            String frontend,
+            Proxy.Mode mode,
+            boolean proxyHeader,
+            int netScalerMagic,
+            boolean tls,
+            Bind.@Nullable Protocol protocol) {}
+
+    private final Bind bind;
+    private final TlsContexts tls;
+    private final Greeting greeting;
+
+    /** As text without positions, since compiled expressions are equal only to themselves. */
+    private final List<String> rules = new ArrayList<>();
+
+    private final List<PatternSet> patterns = new ArrayList<>();
+
+    AdmissionTerms(Entrance entrance) {
+        Proxy frontend = entrance.frontend().config();
+        bind = entrance.listener().bind();
+        tls = entrance.session().tls();
+        greeting =
+                new Greeting(
+                        frontend.name(),
+                        frontend.mode(),
+                        bind.acceptProxy(),
+                        bind.options().netScalerMagic(),
+                        bind.tls() != null,
+                        bind.protocol());
+        add("connection", frontend.rules().tcpRequestConnection());
+        add("session", frontend.rules().tcpRequestSession());
+        if (!entrance.isHttp()) {
+            add("content", frontend.rules().tcpRequestContent());
+        }
+        for (PatternSet map : entrance.session().proxies().config().patterns().maps()) {
+            String file = String.valueOf(map.file());
+            if (rules.stream().anyMatch(text -> text.contains(file))) {
+                patterns.add(map);
+            }
+        }
+    }
+
+    boolean areSameAs(AdmissionTerms former) {
+        return greeting.equals(former.greeting)
+                && rules.equals(former.rules)
+                && patterns.size() == former.patterns.size()
+                && IntStream.range(0, patterns.size())
+                        .allMatch(i -> patterns.get(i).isSameAs(former.patterns.get(i)))
+                && (!greeting.tls() || tls.admitsAs(bind, former.tls, former.bind));
+    }
+
+    private void add(String layer, List<Rule<TcpAction>> ofLayer) {
+        for (Rule<TcpAction> rule : ofLayer) {
+            rules.add(layer + " " + rule.action());
+            Condition condition = rule.condition();
+            if (condition != null) {
+                rules.add((condition.unless() ? "unless " : "if ") + condition.source());
+                condition.acls().forEach(this::add);
+            }
+        }
+    }
+
+    private void add(Acl acl) {
+        for (Criterion criterion : acl.criteria()) {
+            rules.add(acl.name() + " " + criterion.expression().source());
+            for (PatternView view : criterion.patterns()) {
+                rules.add(view.method() + (view.ignoresCase() ? " -i" : ""));
+                patterns.add(view.set());
+            }
+        }
+    }
+}

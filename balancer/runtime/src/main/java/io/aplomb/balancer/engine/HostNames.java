@@ -1,0 +1,186 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.balancer.admin.dynamic.SavedStates;
+import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.balancer.model.ServerName;
+import io.aplomb.balancer.model.ServerName.First;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.AdminMode;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.Descriptors;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first addresses of servers that are configured by name, found before a configuration is taken
+ * up (manual 5.2 "init-addr"), so that no event loop ever waits for a name server. Receivers of
+ * logs only have to have one then.
+ */
+final class HostNames {
+
+    private final Map<String, IpAddress> ofSystem = new HashMap<>();
+
+    /** By server line; those of which nobody knows an address yet are missing. */
+    private final IdentityHashMap<Server, EndpointSpec> places = new IdentityHashMap<>();
+
+    private HostNames() {}
+
+    /**
+     * Looks all names up; blocks.
+     *
+     * @param former what runs now: servers whose names are watched stay where they are
+     * @throws ServerStartException for the first that is unknown
+     */
+    static HostNames resolve(ProxyConfig config, @Nullable RunningProxies former, SavedStates saved)
+            throws ServerStartException {
+        HostNames names = new HostNames();
+        for (LogTarget target : logTargets(config)) {
+            check(target.destination());
+        }
+        for (Proxy proxy : config.proxies()) {
+            if (proxy.backend() == null) {
+                continue;
+            }
+            for (Server server : proxy.backend().servers()) {
+                ServerRuntime before =
+                        former == null ? null : former.server(proxy.name(), server.name());
+                if (before == null || !names.stays(server, before)) {
+                    names.add(server, saved.lastAddress(server));
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Of one server that comes at run time; null when it has to wait for one. */
+    static @Nullable EndpointSpec firstAddress(Server server) throws ServerStartException {
+        HostNames names = new HostNames();
+        names.add(server, null);
+        return names.places.get(server);
+    }
+
+    /** Everywhere the configuration logs to. */
+    static Set<LogTarget> logTargets(ProxyConfig config) {
+        Set<LogTarget> targets = new LinkedHashSet<>(config.global().logTargets());
+        for (Proxy proxy : config.proxies()) {
+            targets.addAll(proxy.log().targets());
+            BackendPart backend = proxy.backend();
+            if (backend != null && backend.fastCgi() != null) {
+                targets.addAll(backend.fastCgi().errorLog());
+            }
+        }
+        config.peers().values().forEach(section -> targets.addAll(section.log()));
+        config.logs().forwards().forEach(section -> targets.addAll(section.targets()));
+        return targets;
+    }
+
+    private static void check(LogTarget.Destination destination) throws ServerStartException {
+        if (destination
+                instanceof LogTarget.Destination.Socket(EndpointSpec.Host host, boolean _)) {
+            try {
+                InetAddress _ = InetAddress.getByName(host.name());
+            } catch (UnknownHostException e) {
+                throw new ServerStartException(
+                        null, "log: could not resolve address '%s'".formatted(host.name()), e);
+            }
+        }
+        if (destination instanceof LogTarget.Destination.Descriptor(int number)
+                && !Descriptors.isOpen(number)) {
+            throw new ServerStartException(
+                    null, "log: descriptor %d is not open".formatted(number));
+        }
+    }
+
+    /** Takes over what name servers have said of a server's name. */
+    private boolean stays(Server server, ServerRuntime before) {
+        ServerName naming = server.naming();
+        boolean watched =
+                naming != null
+                        && naming.resolvers() != null
+                        && server.endpoint().equals(before.config().endpoint())
+                        && before.address() != null;
+        if (!watched) {
+            return false;
+        }
+        Set<AdminMode> modes =
+                before.backendRuntime().read(before, health -> Set.copyOf(health.admin()));
+        if (!modes.contains(AdminMode.RESOLUTION_MAINT)) {
+            places.put(server, before.endpoint());
+        }
+        return true;
+    }
+
+    private void add(Server server, @Nullable EndpointSpec last) throws ServerStartException {
+        ServerName naming = server.naming();
+        if (naming == null || !(server.endpoint() instanceof EndpointSpec.Host(_, int port))) {
+            return;
+        }
+        for (First way : naming.first()) {
+            if (way instanceof First.Last && last != null) {
+                places.put(server, last);
+                return;
+            }
+            IpAddress address =
+                    switch (way) {
+                        case First.Given(IpAddress given) -> given;
+                        case First.OfSystem() -> ofSystem(naming.name());
+                        case First.Later(), First.Last() -> null;
+                    };
+            if (address != null) {
+                places.put(server, new EndpointSpec.Inet(address, port));
+            }
+            if (address != null || way instanceof First.Later) {
+                return;
+            }
+        }
+        throw new ServerStartException(
+                server.position(),
+                "server '%s': could not resolve address '%s'"
+                        .formatted(server.name(), naming.name()));
+    }
+
+    private @Nullable IpAddress ofSystem(String name) {
+        IpAddress known = ofSystem.get(name);
+        if (known != null) {
+            return known;
+        }
+        try {
+            IpAddress found = IpAddress.ofBytes(InetAddress.getByName(name).getAddress());
+            ofSystem.put(name, found);
+            return found;
+        } catch (UnknownHostException unknown) {
+            return null;
+        }
+    }
+
+    /** Gives the servers their addresses; those without one wait in maintenance. */
+    void applyTo(RunningProxies proxies) {
+        for (BackendRuntime backend : proxies.backends()) {
+            for (ServerRuntime server : backend.servers()) {
+                if (server.hostName() == null) {
+                    continue;
+                }
+                EndpointSpec place = places.get(server.config());
+                if (place == null) {
+                    var _ = backend.change(server, ServerHealth::beginUnresolved);
+                } else {
+                    server.moveTo(place);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,610 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.balancer.admin.Diagnosis;
+import io.aplomb.balancer.admin.MasterControl;
+import io.aplomb.balancer.admin.RuntimeCommands;
+import io.aplomb.balancer.admin.RuntimeSocket;
+import io.aplomb.balancer.admin.dynamic.ServerChanges;
+import io.aplomb.balancer.admin.dynamic.ServersFileWatch;
+import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.expr.facts.UserLists;
+import io.aplomb.balancer.expr.value.Regexes;
+import io.aplomb.balancer.listener.SessionServices;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.balancer.model.LogServices;
+import io.aplomb.balancer.model.PeersSection;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.RefusedChangeException;
+import io.aplomb.balancer.model.Resolvers;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.balancer.model.StatsSocket;
+import io.aplomb.balancer.observability.events.RequestNews;
+import io.aplomb.balancer.observability.events.ServerNews;
+import io.aplomb.balancer.observability.log.LogDispatcher;
+import io.aplomb.balancer.observability.log.LogIdentity;
+import io.aplomb.balancer.observability.log.LogIntake;
+import io.aplomb.balancer.observability.log.RequestLog;
+import io.aplomb.balancer.observability.stats.InfoField;
+import io.aplomb.balancer.observability.stats.MetricsService;
+import io.aplomb.balancer.observability.stats.ProcessReading;
+import io.aplomb.balancer.observability.stats.ServerControl;
+import io.aplomb.balancer.observability.stats.SnapshotReader;
+import io.aplomb.balancer.observability.stats.StatsAnswer;
+import io.aplomb.balancer.observability.stats.StatsService;
+import io.aplomb.balancer.observability.trace.Trace;
+import io.aplomb.balancer.observability.trace.TraceSource;
+import io.aplomb.balancer.observability.trace.Traces;
+import io.aplomb.balancer.routing.auth.ConfiguredUsers;
+import io.aplomb.balancer.routing.peers.Peers;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.reply.PreparedReply;
+import io.aplomb.balancer.routing.reply.Replies;
+import io.aplomb.balancer.routing.rules.AbandonedSearches;
+import io.aplomb.balancer.routing.stick.StickTable;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.TrackingTable;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Gauge;
+import io.aplomb.balancer.state.HealthOutcome;
+import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.tls.FileWatch;
+import io.aplomb.balancer.tls.LoadedTlsContexts;
+import io.aplomb.balancer.tls.TlsCommands;
+import io.aplomb.balancer.tls.acme.CertificateRenewals;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.check.HealthChecks;
+import io.aplomb.balancer.upstream.check.HealthEvents;
+import io.aplomb.balancer.upstream.dns.NameServerFigures;
+import io.aplomb.balancer.upstream.dns.NameWatch;
+import io.aplomb.balancer.upstream.health.HealthEffect;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import io.aplomb.base.Check;
+import io.aplomb.base.Clock;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.http.HttpHead;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What surrounds the engine and outlives a reload: logs, stick tables, statistics. Any thread. */
+final class ServerServices
+        implements SessionServices,
+                EngineOptions.Surroundings,
+                ServerControl,
+                ServerChanges.Surroundings,
+                AutoCloseable {
+
+    private static final long NS_PER_MS = 1_000_000;
+    private static final long US_PER_MS = 1_000;
+    private static final int ALERT_LEVEL = 1;
+    private static final int ERROR_LEVEL = 3;
+    private static final int WARNING_LEVEL = 4;
+    private static final int INFO_LEVEL = 6;
+    private static final String DEFAULT_TAG = "haproxy";
+
+    /** Shown as the release date by {@code show info}. */
+    private static final LocalDate BUILT = LocalDate.of(2026, 11, 21);
+
+    private final ServerOptions options;
+    private final Clock clock;
+    private final LogDispatcher logs;
+    private final RequestLog requestLog;
+    private final Traces traces = new Traces(this::debug);
+    private final LogIntake intake;
+    private final Tables tables;
+    private final Peers peers;
+    private final ServerNews serverNews;
+    private final RequestNews requestNews;
+    private final String hostName;
+    private volatile boolean stopping;
+    private volatile @Nullable ProxyEngine engine;
+    private volatile @Nullable HealthChecks checks;
+    private volatile @Nullable ProcessReading figures;
+    private volatile @Nullable RuntimeCommands commands;
+    private volatile @Nullable NameWatch names;
+    private volatile @Nullable LoadedTlsContexts tls;
+    private volatile @Nullable FileWatch certificateFiles;
+    private final CertificateRenewals renewals;
+    private volatile @Nullable ServerChanges changes;
+    private volatile List<ServersFileWatch> serversFiles = List.of();
+    private final Gauge conversations = new Gauge();
+    private final LongAdder debugCommands = new LongAdder();
+    private final AbandonedSearches abandonedSearches =
+            new AbandonedSearches(this::nowMs, this::warnGlobally);
+
+    ServerServices(ProxyConfig config, ServerOptions options, Clock clock) {
+        this.options = options;
+        this.clock = clock;
+        this.renewals = new CertificateRenewals(() -> Instant.ofEpochMilli(clock.wallMs()));
+        this.hostName = ProgramFacts.readHostName();
+        this.serverNews = new ServerNews(options.news());
+        this.requestNews = new RequestNews(options.news());
+        this.logs = new LogDispatcher(identity(config));
+        this.intake = new LogIntake(logs, this::wallUs);
+        this.requestLog = new RequestLog(logs);
+        this.tables = new Tables(() -> clock.monotonicNs() / NS_PER_MS);
+        this.peers =
+                new Peers(
+                        options.transport(),
+                        (targets, level, line) -> logs.log(targets, level, wallUs(), line));
+    }
+
+    private LogIdentity identity(ProxyConfig config) {
+        String sender = config.global().logSendHostname();
+        String tag = config.global().logTag();
+        return new LogIdentity(
+                sender != null && sender.isEmpty() ? hostName : sender,
+                tag == null ? DEFAULT_TAG : tag,
+                ProcessHandle.current().pid(),
+                ZoneId.systemDefault());
+    }
+
+    /** Takes stick tables up; nothing here can fail. */
+    void use(Map<String, StickTable> prepared) {
+        tables.use(prepared);
+    }
+
+    /** Keeps the tables in use together with those of other machines. */
+    void joinPeers(ProxyConfig config, LoadedTlsContexts certificates) {
+        peers.use(config, tables.all(), certificates);
+    }
+
+    /** What {@code log-forward} sections take in. */
+    LogIntake intake() {
+        return intake;
+    }
+
+    /** Takes up what a configuration does with lines; nothing here can fail. */
+    void use(LogServices services, LoadedTlsContexts certificates) {
+        logs.rings().use(services.allRings(), certificates::blocking);
+        intake.use(services.forwards());
+    }
+
+    /** Logs as a configuration says; ends what only the former one logged to, which may wait. */
+    void logAs(ProxyConfig config) {
+        logs.use(identity(config), HostNames.logTargets(config));
+    }
+
+    /** The stick tables a configuration will have. */
+    Map<String, StickTable> tablesFor(ProxyConfig config) {
+        return tables.prepared(config);
+    }
+
+    EngineOptions engineOptions() {
+        return new EngineOptions(options.loops(), options.transport(), clock, this, this);
+    }
+
+    /** Who listens beside the frontends of a configuration. */
+    List<ProxyEngine.Service> listeners(ProxyConfig config, LoadedTlsContexts certificates) {
+        List<ProxyEngine.Service> all = new ArrayList<>(runtimeSockets(config.global()));
+        for (PeersSection section : config.peers().values()) {
+            if (section.bind() != null) {
+                all.add(new ProxyEngine.Service(section.bind(), peers.door(section.name())));
+            }
+        }
+        intake.streams(
+                config.logs().forwards(),
+                certificates,
+                (bind, door) -> all.add(new ProxyEngine.Service(bind, door)));
+        return all;
+    }
+
+    ProxyEngine.Service master(StatsSocket socket, MasterControl control) {
+        return new ProxyEngine.Service(
+                socket.bind(),
+                RuntimeSocket.ofMaster(socket, this::commands, control, options.version()));
+    }
+
+    private List<ProxyEngine.Service> runtimeSockets(GlobalSettings global) {
+        RuntimeSocket.Limits limits =
+                new RuntimeSocket.Limits(
+                        conversations, global.statsMaxConn(), global.statsTimeoutMs());
+        return global.statsSockets().stream()
+                .map(
+                        socket ->
+                                new ProxyEngine.Service(
+                                        socket.bind(),
+                                        new RuntimeSocket(socket, limits, this::commands)))
+                .toList();
+    }
+
+    /** The engine is there, and nobody is served yet. */
+    void attach(ProxyEngine running) {
+        engine = running;
+        running.loops()
+                .all()
+                .forEach(loop -> loop.execute(() -> Regexes.onLimit(abandonedSearches::note)));
+        figures = figuresOf(running);
+        commands = newCommands(running);
+    }
+
+    HealthChecks startChecks(ProxyConfig config, LoadedTlsContexts tls) {
+        ProxyEngine running = running();
+        ProgramFacts facts = new ProgramFacts(config, 1, 0, () -> stopping);
+        HealthChecks started =
+                HealthChecks.start(
+                        running.proxies(),
+                        facts,
+                        running.variables(),
+                        clock,
+                        new Events(running),
+                        tls::checking);
+        checks = started;
+        ServerChanges ofThese = new ServerChanges(running.proxies(), started, tls, this);
+        changes = ofThese;
+        serversFiles.forEach(ServersFileWatch::close);
+        serversFiles = ServersFileWatch.start(ofThese);
+        return started;
+    }
+
+    /** Certificates that commands change from now on, and renewed files. */
+    void useCertificates(ProxyConfig config, LoadedTlsContexts loaded) {
+        tls = loaded;
+        FileWatch former = certificateFiles;
+        renewals.use(config.acmeCertificates(), loaded);
+        certificateFiles = config.global().tls().watchFiles() ? FileWatch.start(loaded) : null;
+        if (former != null) {
+            former.close();
+        }
+    }
+
+    LoadedTlsContexts tls() {
+        return Check.present(tls, "certificates");
+    }
+
+    /** Looks up the names of the servers that run now, and no others. */
+    @Override
+    public synchronized void watchNames() {
+        if (stopping) {
+            return;
+        }
+        NameWatch former = names;
+        names = NameWatch.start(running().proxies(), this, former);
+        if (former != null) {
+            former.close();
+        }
+    }
+
+    @Override
+    public @Nullable EndpointSpec firstAddress(Server server) throws RefusedChangeException {
+        try {
+            return HostNames.firstAddress(server);
+        } catch (ServerStartException unknown) {
+            throw new RefusedChangeException(unknown.getMessage() + "\n", unknown);
+        }
+    }
+
+    @Override
+    public void closeIdle(ServerRuntime server) {
+        running().closeIdle(server);
+    }
+
+    private Map<String, List<NameServerFigures>> nameServers() {
+        return Check.present(names, "watched names").figures();
+    }
+
+    /** What the runtime sockets do, for whoever may do everything. */
+    RuntimeCommands commands() {
+        return Check.present(commands, "runtime commands");
+    }
+
+    private RuntimeCommands newCommands(ProxyEngine steered) {
+        return new RuntimeCommands(
+                new RuntimeCommands.Surroundings(
+                        steered::proxies,
+                        tables::all,
+                        reader(),
+                        this,
+                        new EngineControl(
+                                steered,
+                                (frontend, line) ->
+                                        logs.log(
+                                                frontend.config().log(),
+                                                WARNING_LEVEL,
+                                                wallUs(),
+                                                line)),
+                        steered.sessions(),
+                        this::nameServers,
+                        TlsCommands.on(this::tls),
+                        renewals,
+                        peers::show,
+                        logs.rings(),
+                        new Diagnosis(
+                                traces,
+                                line ->
+                                        logs.log(
+                                                steered.proxies().config().global().logTargets(),
+                                                INFO_LEVEL,
+                                                wallUs(),
+                                                line),
+                                () -> steered.loops().all(),
+                                debugCommands),
+                        () -> Check.present(changes, "changes of servers"),
+                        options.version()));
+    }
+
+    private ProcessReading figuresOf(ProxyEngine running) {
+        return new ProcessReading(
+                clock,
+                new ProcessReading.Program(
+                        "Aplomb", options.version(), BUILT, hostName, running.loopCount()),
+                running::proxies,
+                running.load(),
+                Map.of(
+                        InfoField.ACTIVE_PEERS,
+                        peers::connected,
+                        InfoField.CONNECTED_PEERS,
+                        peers::connected,
+                        InfoField.STOPPING,
+                        () -> stopping ? 1 : 0,
+                        InfoField.DROPPED_LOGS,
+                        logs::dropped,
+                        InfoField.CUM_RECV_LOGS,
+                        intake::received,
+                        InfoField.FAILED_RESOLUTIONS,
+                        this::failedResolutions,
+                        InfoField.DEBUG_COMMANDS_ISSUED,
+                        debugCommands::sum,
+                        InfoField.RUN_QUEUE,
+                        () -> running.loops().all().stream().mapToLong(Loop::readyTasks).sum(),
+                        InfoField.TASKS,
+                        () -> running.loops().all().stream().mapToLong(Loop::tasks).sum(),
+                        InfoField.REGEX_LIMIT_HITS,
+                        abandonedSearches::total));
+    }
+
+    private long failedResolutions() {
+        return nameServers().values().stream()
+                .flatMap(List::stream)
+                .mapToLong(NameServerFigures::failed)
+                .sum();
+    }
+
+    private void warnGlobally(String line) {
+        logs.log(running().proxies().config().global().logTargets(), WARNING_LEVEL, wallUs(), line);
+    }
+
+    /** Once a second: what became of requests since. */
+    void lookAtRequests(RunningProxies proxies) {
+        requestNews.look(proxies.backends(), nowMs());
+    }
+
+    /** A line about each proxy, for its own log targets. */
+    void announce(ProxyConfig config, String format, int level) {
+        for (Proxy proxy : config.proxies()) {
+            logs.log(proxy.log(), level, wallUs(), format.formatted(proxy.name()));
+        }
+    }
+
+    synchronized void stopping() {
+        serversFiles.forEach(ServersFileWatch::close);
+        stopping = true;
+        NameWatch watched = names;
+        if (watched != null) {
+            watched.close();
+        }
+        renewals.close();
+        FileWatch files = certificateFiles;
+        if (files != null) {
+            files.close();
+        }
+    }
+
+    /** Nothing listens any more: who follows on this machine gets the stick tables. */
+    void handOverTables() {
+        peers.handOver();
+    }
+
+    /** Hangs up on other machines, once the tables are handed over if they are to be. */
+    void leavePeers() {
+        peers.close();
+    }
+
+    @Override
+    public void close() {
+        intake.close();
+        peers.close();
+        logs.close();
+    }
+
+    @Override
+    public void begun(Stream stream) {
+        requestLog.begun(stream);
+        traces.begun(stream);
+    }
+
+    @Override
+    public void log(Stream stream) {
+        requestLog.ended(stream);
+        traces.ended(stream);
+    }
+
+    @Override
+    public void connectionFailed(Stream stream, boolean silence) {
+        requestLog.connectionFailed(stream, silence);
+    }
+
+    @Override
+    public void debug(String sink, String line) {
+        logs.debug(sink, wallUs(), line);
+    }
+
+    @Override
+    public void alert(BackendRuntime backend, String line) {
+        logs.log(backend.config().log(), ALERT_LEVEL, wallUs(), line);
+    }
+
+    @Override
+    public void warn(BackendRuntime backend, String line) {
+        logs.log(backend.config().log(), WARNING_LEVEL, wallUs(), line);
+    }
+
+    @Override
+    public void applicationError(FastCgiApp application, String line) {
+        logs.log(application.errorLog(), application.name(), ERROR_LEVEL, wallUs(), line);
+    }
+
+    @Override
+    public PreparedReply statistics(Proxy proxy, Stream stream, boolean mayKeep) {
+        HttpHead request = Check.present(stream.requestHead(), "request head");
+        byte[] body = whole(stream.requestBody());
+        StatsService service = new StatsService(reader(), this);
+        StatsAnswer answer =
+                service.answer(
+                        running().proxies(),
+                        proxy,
+                        new StatsService.Request(request.method(), request.pathAndQuery(), body),
+                        stream);
+        return reply(answer, stream, mayKeep);
+    }
+
+    /** The octets, null when they are not all there. */
+    private static byte @Nullable [] whole(@Nullable Payload payload) {
+        return payload == null
+                        || !payload.complete()
+                        || payload.announcedLength() > payload.length()
+                ? null
+                : payload.slice(0, payload.length());
+    }
+
+    @Override
+    public PreparedReply metrics(Stream stream, boolean stub, boolean mayKeep) {
+        HttpHead request = Check.present(stream.requestHead(), "request head");
+        MetricsService service = new MetricsService(reader());
+        StatsAnswer answer =
+                stub
+                        ? service.stub(running().proxies(), request.method())
+                        : service.answer(
+                                running().proxies(),
+                                tables.all(),
+                                request.method(),
+                                request.query());
+        return reply(answer, stream, mayKeep);
+    }
+
+    private static PreparedReply reply(StatsAnswer answer, Stream stream, boolean mayKeep) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        answer.fields().forEach(field -> fields.put(field.name(), field.value()));
+        return Replies.service(answer.status(), fields, answer.body(), stream, mayKeep);
+    }
+
+    @Override
+    public void lookUp(
+            Resolvers section, String host, boolean prefersV4, Consumer<@Nullable IpAddress> then) {
+        NameWatch asked = Check.present(names, "watched names");
+        asked.lookUp(
+                section,
+                host,
+                prefersV4,
+                address -> {
+                    if (address == null && names != asked) {
+                        // A reload has cut the question short.
+                        lookUp(section, host, prefersV4, then);
+                    } else {
+                        then.accept(address);
+                    }
+                });
+    }
+
+    SnapshotReader reader() {
+        return new SnapshotReader(clock, Check.present(figures, "figures of the process"));
+    }
+
+    private ProxyEngine running() {
+        return Check.present(engine, "running engine");
+    }
+
+    // ServerControl: what the statistics page and the runtime sockets ask for
+
+    @Override
+    public boolean change(ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
+        return Check.present(checks, "health checks").change(server, event);
+    }
+
+    @Override
+    public void shutdownSessions(ServerRuntime server) {
+        running().shutDownSessions(server, ErrorKind.KILLED);
+    }
+
+    @Override
+    public long nowMs() {
+        return clock.monotonicNs() / NS_PER_MS;
+    }
+
+    @Override
+    public @Nullable TrackingTable table(RunningProxies proxies, String name) {
+        return tables.named(name);
+    }
+
+    @Override
+    public UserLists userLists(ProxyConfig config) {
+        return new ConfiguredUsers(config.userLists());
+    }
+
+    private long wallUs() {
+        return clock.wallMs() * US_PER_MS;
+    }
+
+    /** Where the health of servers is heard. */
+    private final class Events implements HealthEvents {
+
+        private final ProxyEngine running;
+
+        Events(ProxyEngine running) {
+            this.running = running;
+        }
+
+        @Override
+        public @Nullable Trace trace() {
+            Trace trace = traces.of(TraceSource.CHECK);
+            return trace.isOn() ? trace : null;
+        }
+
+        @Override
+        public @Nullable TrackingTable table(String name) {
+            return tables.named(name);
+        }
+
+        @Override
+        public void look(ServerRuntime server) {
+            serverNews.look(server);
+            if (server.inMaintenance()) {
+                running.closeIdle(server);
+            }
+        }
+
+        @Override
+        public void log(ServerRuntime server, HealthOutcome.Line line) {
+            int level =
+                    switch (line.severity()) {
+                        case NOTICE -> 5;
+                        case WARNING -> 4;
+                        case ALERT -> 1;
+                        case EMERGENCY -> 0;
+                    };
+            logs.log(server.backendRuntime().config().log(), level, wallUs(), line.text());
+        }
+
+        @Override
+        public void shutdownSessions(ServerRuntime server) {
+            running.shutDownSessions(server, ErrorKind.SERVER_WENT_DOWN);
+        }
+
+        @Override
+        public void shutdownBackupSessions(ServerRuntime backup) {
+            running.shutDownSessions(backup, ErrorKind.SERVER_CAME_UP);
+        }
+    }
+}

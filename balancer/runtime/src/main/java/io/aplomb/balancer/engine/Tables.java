@@ -1,0 +1,66 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.balancer.model.PeersSection;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.StickTableSpec;
+import io.aplomb.balancer.routing.stick.StickTable;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The stick tables of the process; a reload keeps what they hold. Any thread. */
+final class Tables {
+
+    private final LongSupplier monotonicMs;
+    private volatile Map<String, StickTable> byName = Map.of();
+
+    Tables(LongSupplier monotonicMs) {
+        this.monotonicMs = monotonicMs;
+    }
+
+    /** The tables a configuration will have; nothing changes until {@link #use}. */
+    Map<String, StickTable> prepared(ProxyConfig config) {
+        Map<String, StickTable> next = new HashMap<>();
+        for (Proxy proxy : config.proxies()) {
+            StickTableSpec spec = proxy.stickTable();
+            if (spec != null) {
+                next.put(spec.name(), tableOf(spec));
+            }
+        }
+        for (PeersSection peers : config.peers().values()) {
+            peers.tables().forEach(spec -> next.put(spec.name(), tableOf(spec)));
+        }
+        return Map.copyOf(next);
+    }
+
+    /** Takes up what {@link #prepared} gave. */
+    void use(Map<String, StickTable> prepared) {
+        Map<String, StickTable> former = byName;
+        prepared.forEach(
+                (name, table) -> {
+                    StickTable old = former.get(name);
+                    if (old != null && old != table) {
+                        table.continueFrom(old);
+                    }
+                });
+        byName = prepared;
+    }
+
+    private StickTable tableOf(StickTableSpec spec) {
+        StickTable known = byName.get(spec.name());
+        return known != null && known.spec().equals(spec)
+                ? known
+                : new StickTable(spec, monotonicMs);
+    }
+
+    @Nullable StickTable named(String name) {
+        return byName.get(name);
+    }
+
+    Collection<StickTable> all() {
+        return byName.values();
+    }
+}

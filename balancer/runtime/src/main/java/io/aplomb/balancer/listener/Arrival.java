@@ -1,0 +1,170 @@
+package io.aplomb.balancer.listener;
+
+import io.aplomb.balancer.routing.rules.TcpRules;
+import io.aplomb.balancer.routing.rules.TcpVerdict;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.Termination;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.tls.TlsSessionFacts;
+import io.aplomb.balancer.transport.Connections;
+import io.aplomb.balancer.transport.SilentDrop;
+import io.aplomb.balancer.transport.Tracer;
+import io.netty.channel.ChannelHandlerContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happens to a connection between its accept and its first bytes, in order: connection rules,
+ * PROXY protocol, TLS, session rules (manual 4.1).
+ */
+public final class Arrival {
+
+    private Arrival() {}
+
+    /** How a connection ended before its session began. */
+    public enum Ending {
+        /** The client closed it, or one of our handlers did and has told why. */
+        CLOSED,
+        /** It broke. */
+        BROKEN,
+        /** The client was too slow. */
+        TIMEOUT
+    }
+
+    /**
+     * At the accept: fills the stream's facts and runs the connection rules.
+     *
+     * @return whether the connection may stay
+     */
+    public static boolean begin(ChannelHandlerContext ctx, Entrance entrance, Stream stream) {
+        entrance.describe(ctx.channel(), stream.client());
+        stream.open(entrance.listener());
+        Tracer.install(stream.frontendConfig(), ctx.pipeline(), ctx.handler());
+        TcpVerdict verdict = TcpRules.connection(stream);
+        return switch (verdict) {
+            case ACCEPT,
+                    SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
+                    SWITCH_TO_HTTP2,
+                    MORE_INPUT,
+                    PAUSE,
+                    FAILED ->
+                    accepted(stream);
+            case EXPECT_PROXY -> {
+                if (ctx.pipeline().get(ProxyHeaderReader.class) == null) {
+                    ctx.pipeline().addFirst(new ProxyHeaderReader());
+                }
+                yield accepted(stream);
+            }
+            case EXPECT_NETSCALER -> {
+                if (ctx.pipeline().get(NetScalerHeaderReader.class) == null) {
+                    // Only a bind line can name a magic number: without one it is 0, as in HAProxy.
+                    ctx.pipeline().addFirst(new NetScalerHeaderReader(0));
+                }
+                yield accepted(stream);
+            }
+            case SILENT_DROP -> {
+                SilentDrop.onClose(ctx.channel());
+                yield false;
+            }
+            case REJECT, CLOSE -> {
+                // A reset keeps no socket of a refused client in TIME_WAIT.
+                Connections.resetOnClose(ctx.channel());
+                yield false;
+            }
+        };
+    }
+
+    /** From here on it is a session; a rejected connection never was one. */
+    private static boolean accepted(Stream stream) {
+        stream.countFrontend(Counter.SESSIONS);
+        return true;
+    }
+
+    /**
+     * After the handshakes: notes TLS and runs the session rules.
+     *
+     * @return whether the connection may stay
+     */
+    public static boolean complete(ChannelHandlerContext ctx, Stream stream) {
+        TlsSessionFacts tls = TlsSessionFacts.of(ctx.channel());
+        if (tls != null) {
+            stream.client().tls(tls);
+            stream.countFrontend(Counter.ofHandshake(tls));
+            if (tls.askedCache()) {
+                stream.countFrontend(Counter.TLS_CACHE_LOOKUPS);
+                if (!tls.resumed()) {
+                    stream.countFrontend(Counter.TLS_CACHE_MISSES);
+                }
+            }
+            stream.timers().handshakeDone(stream.monotonicNs());
+        }
+        return switch (TcpRules.session(stream)) {
+            case SILENT_DROP -> {
+                SilentDrop.onClose(ctx.channel());
+                yield false;
+            }
+            case REJECT, CLOSE -> false;
+            case ACCEPT,
+                    SWITCH_TO_HTTP,
+                    SWITCH_TO_HTTP1,
+                    SWITCH_TO_HTTP2,
+                    MORE_INPUT,
+                    PAUSE,
+                    FAILED,
+                    EXPECT_PROXY,
+                    EXPECT_NETSCALER ->
+                    true;
+        };
+    }
+
+    /** A handshake failed: has the line about it written (manual 8.2.5). */
+    public static void failed(
+            ChannelHandlerContext ctx, Entrance entrance, Stream stream, Ending ending) {
+        ProxyHeaderReader reader = ctx.pipeline().get(ProxyHeaderReader.class);
+        boolean tls = ctx.pipeline().get(TlsGate.class) != null;
+        boolean netScaler = ctx.pipeline().get(NetScalerHeaderReader.class) != null;
+        if (reader == null && !tls && !netScaler) {
+            return;
+        }
+        HandshakeError told = told(stream);
+        if (told == null && netScaler) {
+            told = NetScalerHeaderReader.errorAt(ending);
+        }
+        HandshakeError error =
+                told != null ? told : reader != null ? inHeader(reader, ending) : inTls(ending);
+        stream.client().error(error.code(), error.text());
+        stream.client().tls(TlsSessionFacts.of(ctx.channel()));
+        if (reader == null) {
+            stream.countFrontend(Counter.TLS_FAILURES);
+        }
+        stream.figures().status(0);
+        stream.termination().end(Termination.Cause.PROXY, Termination.Phase.REQUEST);
+        entrance.session().services().connectionFailed(stream, error.isSilence());
+    }
+
+    private static @Nullable HandshakeError told(Stream stream) {
+        for (HandshakeError error : HandshakeError.values()) {
+            if (error.code() == stream.client().errorCode()) {
+                return error;
+            }
+        }
+        return null;
+    }
+
+    private static HandshakeError inHeader(ProxyHeaderReader reader, Ending ending) {
+        return switch (ending) {
+            case CLOSED ->
+                    reader.hasBegun() ? HandshakeError.PROXY_TRUNCATED : HandshakeError.PROXY_EMPTY;
+            case BROKEN -> HandshakeError.PROXY_ABORTED;
+            case TIMEOUT -> HandshakeError.PROXY_TIMEOUT;
+        };
+    }
+
+    private static HandshakeError inTls(Ending ending) {
+        return switch (ending) {
+            case CLOSED -> HandshakeError.TLS_EMPTY;
+            case BROKEN -> HandshakeError.TLS_FAILED;
+            case TIMEOUT -> HandshakeError.TLS_TIMEOUT;
+        };
+    }
+}

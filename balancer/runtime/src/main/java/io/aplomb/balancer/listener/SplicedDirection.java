@@ -1,0 +1,112 @@
+package io.aplomb.balancer.listener;
+
+import io.aplomb.balancer.model.SocketOptions.Splice;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Output;
+import io.aplomb.balancer.transport.Splicer;
+import io.netty.channel.Channel;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides when one direction of a TCP session or a tunnel is spliced (manual 4.2 "option
+ * splice-auto"), and counts its bytes.
+ */
+public final class SplicedDirection implements Splicer.Owner {
+
+    /** Less at a time is cheaper to copy. */
+    public static final int BULK_BYTES = 8_192;
+
+    private final Splice direction;
+    private final Stream stream;
+    private final BooleanSupplier flowing;
+    private final Runnable progress;
+    private boolean always;
+
+    /** What had passed, by either way, when input was last ready. */
+    private long seenBytes;
+
+    private SplicedDirection(
+            Splice direction, Stream stream, BooleanSupplier flowing, Runnable progress) {
+        this.direction = direction;
+        this.stream = stream;
+        this.flowing = flowing;
+        this.progress = progress;
+    }
+
+    /**
+     * From the client.
+     *
+     * @param flowing as {@link Splicer.Owner#maySplice}
+     * @param progress as {@link Splicer.Owner#spliced}
+     */
+    public static SplicedDirection requests(
+            Stream stream, BooleanSupplier flowing, Runnable progress) {
+        return new SplicedDirection(Splice.REQUEST, stream, flowing, progress);
+    }
+
+    /** From the server, likewise. */
+    public static SplicedDirection responses(
+            Stream stream, BooleanSupplier flowing, Runnable progress) {
+        return new SplicedDirection(Splice.RESPONSE, stream, flowing, progress);
+    }
+
+    /** Begins to splice, if the frontend or the backend asks for it. */
+    public void start(Entrance entrance, Channel from, Output to) {
+        always = isWritten(direction, entrance, stream);
+        if (isAsked(direction, entrance, stream)) {
+            Splicer.start(entrance.session().loop(), from, to, this);
+        }
+    }
+
+    /** Whether the frontend or the backend wants that direction spliced, always or for bulk. */
+    public static boolean isAsked(Splice direction, Entrance entrance, Stream stream) {
+        return isWritten(direction, entrance, stream) || isWritten(Splice.AUTO, entrance, stream);
+    }
+
+    private static boolean isWritten(Splice option, Entrance entrance, Stream stream) {
+        ServerRuntime server = stream.serverRuntime();
+        return entrance.listener().bind().options().socket().splice().contains(option)
+                || (server != null && server.config().connect().socket().splice().contains(option));
+    }
+
+    @Override
+    public boolean maySplice() {
+        long before = seenBytes;
+        seenBytes =
+                direction == Splice.REQUEST
+                        ? stream.figures().bytesFromClient()
+                        : stream.figures().bytesToClient();
+        // Nothing has passed after a pause for the receiver, which is a sign of bulk too.
+        boolean bulk =
+                seenBytes - before >= BULK_BYTES || (seenBytes == before && before >= BULK_BYTES);
+        return (always || bulk) && flowing.getAsBoolean();
+    }
+
+    @Override
+    public void spliced(int bytes) {
+        if (direction == Splice.REQUEST) {
+            stream.figures().addFromClient(bytes);
+        } else {
+            stream.figures().addToClient(bytes);
+        }
+        countHttp(direction, stream, bytes);
+        progress.run();
+    }
+
+    /** Counts spliced bytes among the figures of HTTP/1, unless they are of TCP mode. */
+    public static void countHttp(Splice direction, Stream stream, int bytes) {
+        BackendRuntime backend = stream.backendRuntime();
+        if (backend == null || !backend.isHttp()) {
+            return;
+        }
+        boolean up = direction == Splice.REQUEST;
+        int loop = stream.world().loop();
+        stream.frontendRuntime()
+                .counters()
+                .add(loop, up ? Counter.H1_SPLICED_IN : Counter.H1_SPLICED_OUT, bytes);
+        backend.counters().add(loop, up ? Counter.H1_SPLICED_OUT : Counter.H1_SPLICED_IN, bytes);
+    }
+}

@@ -1,0 +1,34 @@
+package io.aplomb.balancer.listener;
+
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+
+/**
+ * Makes a write after the client's close_notify end its session, where the engine is the JDK's and
+ * so has no {@link io.aplomb.balancer.tls.HalfClose}. Netty's TLS handler drops such writes, stays
+ * writable and does not fail their void promises: a download would go on for nobody.
+ */
+final class TlsClosure extends ChannelInboundHandlerAdapter {
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof SslCloseCompletionEvent closure && closure.isSuccess()) {
+            ctx.pipeline().addAfter(ctx.name(), null, new ReportedWrites());
+        }
+        ctx.fireUserEventTriggered(event);
+    }
+
+    private static final class ReportedWrites extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+            // Unlike an exception, a close is told in a later task, not to a session that is
+            // writing.
+            ChannelPromise real = promise.isVoid() ? ctx.newPromise() : promise;
+            ctx.write(message, real).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.aplomb.balancer.observability.events;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.EventSink;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Tells when a server comes or goes, and when a backend has none left. It is known by name, so that
+ * a reload is no news. Any thread but event loops.
+ */
+public final class ServerNews {
+
+    private final EventSink sink;
+    private final Map<String, Standing> known = new HashMap<>();
+    private final Set<String> forsaken = new HashSet<>();
+
+    public ServerNews(EventSink sink) {
+        this.sink = sink;
+    }
+
+    /** How a server stands, as far as it matters to others. */
+    private enum Standing {
+        UP,
+        FAILING,
+        DOWN,
+        ASIDE;
+
+        static Standing of(ServerHealth health) {
+            if (health.inMaintenance() || health.draining()) {
+                return ASIDE;
+            }
+            if (!health.up()) {
+                return DOWN;
+            }
+            return health.check().last().status().isFailure() ? FAILING : UP;
+        }
+    }
+
+    /** What was read of a server at one moment. */
+    private record Reading(Standing standing, CheckResult check) {}
+
+    /** Something may have happened to a server: a check, a command, a word of its agent. */
+    public synchronized void look(ServerRuntime server) {
+        BackendRuntime backend = server.backendRuntime();
+        String name = backend.name() + '/' + server.name();
+        Reading now =
+                backend.read(
+                        server, health -> new Reading(Standing.of(health), health.check().last()));
+        Standing before = known.put(name, now.standing());
+        if (now.standing() != (before == null ? Standing.UP : before)) {
+            sink.tell(kind(now.standing()), name, reason(now));
+        }
+        lookAtBackend(backend);
+    }
+
+    private static EventKind kind(Standing standing) {
+        return switch (standing) {
+            case UP -> EventKind.SERVER_UP;
+            case FAILING -> EventKind.SERVER_FAILING;
+            case DOWN -> EventKind.SERVER_DOWN;
+            case ASIDE -> EventKind.SERVER_SET_ASIDE;
+        };
+    }
+
+    /** What the check said; nothing where it did not decide. */
+    private static String reason(Reading now) {
+        CheckResult check = now.check();
+        if (now.standing() == Standing.ASIDE || !check.status().isFailure()) {
+            return "";
+        }
+        String info = check.info().isEmpty() ? "" : ": " + check.info();
+        return check.status().description() + info;
+    }
+
+    private void lookAtBackend(BackendRuntime backend) {
+        if (backend.usableServers() == 0) {
+            if (forsaken.add(backend.name())) {
+                sink.tell(EventKind.NO_SERVER, backend.name(), "");
+            }
+        } else if (forsaken.remove(backend.name())) {
+            sink.tell(EventKind.SERVERS_BACK, backend.name(), "");
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.aplomb.balancer.observability.log;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Syslog by UDP (RFC 5426): a message a datagram. Bound at once, read from {@link #begin} on. */
+final class DatagramInput implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatagramInput.class);
+
+    /** The most UDP can carry. */
+    private static final int MAX_BYTES = 65_535;
+
+    private final DatagramChannel channel;
+    private volatile Consumer<String> messages = _ -> {};
+
+    DatagramInput(EndpointSpec endpoint) throws IOException {
+        channel = DatagramChannel.open();
+        try {
+            channel.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            channel.bind(address(endpoint));
+        } catch (IOException refused) {
+            Closing.quietly(channel);
+            throw refused;
+        }
+    }
+
+    private static InetSocketAddress address(EndpointSpec endpoint) throws IOException {
+        return switch (endpoint) {
+            case EndpointSpec.Inet(var address, int port) ->
+                    address == null
+                            ? new InetSocketAddress(port)
+                            : new InetSocketAddress(
+                                    InetAddress.getByName(address.toString()), port);
+            case EndpointSpec.Host(String name, int port) ->
+                    new InetSocketAddress(InetAddress.getByName(name), port);
+            case EndpointSpec.Unix _, EndpointSpec.AbstractUnix _, EndpointSpec.Descriptor _ ->
+                    throw new IOException("no address for UDP");
+        };
+    }
+
+    /** Messages go there from now on, without line end. */
+    void giveTo(Consumer<String> receiver) {
+        messages = receiver;
+    }
+
+    void begin() {
+        Thread _ = Thread.ofPlatform().daemon().name("syslog-udp").start(this::run);
+    }
+
+    private void run() {
+        ByteBuffer datagram = ByteBuffer.allocate(MAX_BYTES);
+        while (channel.isOpen()) {
+            try {
+                channel.receive(datagram.clear());
+                String message = ISO_8859_1.decode(datagram.flip()).toString();
+                messages.accept(SyslogFrames.withoutLineEnd(message));
+            } catch (ClosedChannelException ended) {
+                return;
+            } catch (IOException broken) {
+                LOG.warn("syslog by UDP: {}", broken.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        Closing.quietly(channel);
+    }
+}

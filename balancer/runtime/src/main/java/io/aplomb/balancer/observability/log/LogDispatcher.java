@@ -1,0 +1,228 @@
+package io.aplomb.balancer.observability.log;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.LogRing;
+import io.aplomb.balancer.model.LogSettings;
+import io.aplomb.balancer.model.LogTarget;
+import io.aplomb.balancer.model.LogTarget.Destination;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes lines from any thread to their targets without making the caller wait. One for the process;
+ * it outlives reloads, so that destinations that stay keep their queue.
+ */
+public final class LogDispatcher implements AutoCloseable {
+
+    /** {@code -} of RFC 5424. */
+    private static final String NO_STRUCTURED_DATA = "-";
+
+    /** The bits of a priority that tell how severe it is (RFC 5424 section 6.2.1). */
+    private static final int SEVERITY = 7;
+
+    private final Rings rings = new Rings();
+    private volatile LogIdentity identity;
+    private final Map<Destination, LogQueue> queues = new ConcurrentHashMap<>();
+    private final Map<Place, AtomicLong> sampled = new ConcurrentHashMap<>();
+    private final AtomicLong sentByFormer = new AtomicLong();
+    private final AtomicLong droppedByFormer = new AtomicLong();
+
+    /**
+     * One {@code log} line of one section: each section samples by itself, though its lines equal
+     * another's.
+     */
+    private record Place(List<LogTarget> section, int index) {
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Place place && place.section == section && place.index == index;
+        }
+
+        @Override
+        public int hashCode() {
+            return System.identityHashCode(section) + index;
+        }
+    }
+
+    public LogDispatcher(LogIdentity identity) {
+        this.identity = identity;
+    }
+
+    /**
+     * A configuration was taken up: headers name this sender from now on, and destinations that no
+     * line names any more are given up once their lines are sent. What a session of the former
+     * configuration still has to tell opens them again, until the next call. Waits for at most a
+     * second a destination; for control threads.
+     */
+    public void use(LogIdentity sender, Set<LogTarget> named) {
+        identity = sender;
+        sampled.clear();
+        Set<Destination> wanted =
+                named.stream().map(LogTarget::destination).collect(Collectors.toSet());
+        for (Destination known : Set.copyOf(queues.keySet())) {
+            LogQueue queue = wanted.contains(known) ? null : queues.remove(known);
+            if (queue != null) {
+                queue.close();
+                sentByFormer.addAndGet(queue.sent());
+                droppedByFormer.addAndGet(queue.dropped());
+            }
+        }
+    }
+
+    /**
+     * A line about a proxy, for its targets.
+     *
+     * @param level syslog severity, 0 (emerg) .. 7 (debug)
+     * @param wallUs microseconds since 1970
+     * @param message without line end
+     */
+    public void log(LogSettings settings, int level, long wallUs, String message) {
+        log(settings, level, wallUs, NO_STRUCTURED_DATA, message);
+    }
+
+    /** The same with structured data. */
+    public void log(
+            LogSettings settings, int level, long wallUs, String structuredData, String message) {
+        String tag = settings.tag();
+        LogEntry entry =
+                new LogEntry(
+                        level,
+                        wallUs,
+                        tag == null ? identity.tag() : tag,
+                        structuredData.isEmpty() ? NO_STRUCTURED_DATA : structuredData,
+                        message);
+        dispatch(settings.targets(), entry);
+    }
+
+    /** A line about the process, for the targets of the global section. */
+    public void log(List<LogTarget> targets, int level, long wallUs, String message) {
+        dispatch(targets, new LogEntry(level, wallUs, identity.tag(), NO_STRUCTURED_DATA, message));
+    }
+
+    /** A line about something that has a name of its own in logs. */
+    public void log(List<LogTarget> targets, String tag, int level, long wallUs, String message) {
+        dispatch(targets, new LogEntry(level, wallUs, tag, NO_STRUCTURED_DATA, message));
+    }
+
+    /** A line for a ring or {@code stdout}; under any other name it goes to the standard error. */
+    public void debug(String sink, long wallUs, String message) {
+        LogRing ring = rings.config(sink);
+        Destination where =
+                ring == null
+                        ? new Destination.Descriptor(sink.equals("stdout") ? 1 : 2)
+                        : new Destination.Ring(sink);
+        LogTarget.Format format = ring == null ? LogTarget.Format.RAW : ring.format();
+        int maxLength = (ring == null ? LogRing.BUILT_IN : ring).maxLength();
+        log(
+                List.of(new LogTarget(where, format, maxLength, 0, SEVERITY, 0, null)),
+                0,
+                wallUs,
+                message);
+    }
+
+    /** A line of another program, without line end and one char an octet. */
+    void forward(List<LogTarget> targets, long arrivedUs, String line) {
+        ReceivedLine received = ReceivedLine.of(line);
+        int level = Math.max(0, received.priority()) & SEVERITY;
+        dispatch(targets, new ForwardedLine(received, level, arrivedUs));
+    }
+
+    private void dispatch(List<LogTarget> targets, LogLine entry) {
+        for (int i = 0; i < targets.size(); i++) {
+            LogTarget target = targets.get(i);
+            if (entry.level() <= target.maxLevel() && isSampled(targets, i)) {
+                queue(target.destination()).offer(target, limited(entry, target.minLevel()));
+            }
+        }
+    }
+
+    /** More severe than the target's minimum is told as the minimum. */
+    private static LogLine limited(LogLine line, int minLevel) {
+        return line.level() >= minLevel ? line : line.at(minLevel);
+    }
+
+    private boolean isSampled(List<LogTarget> targets, int index) {
+        LogTarget.Sampling sampling = targets.get(index).sampling();
+        if (sampling == null) {
+            return true;
+        }
+        AtomicLong counter =
+                sampled.computeIfAbsent(new Place(targets, index), _ -> new AtomicLong());
+        long place = counter.getAndIncrement() % sampling.size() + 1;
+        for (LogTarget.Sampling.Range range : sampling.ranges()) {
+            if (place >= range.first() && place <= range.last()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private LogQueue queue(Destination destination) {
+        LogQueue known = queues.get(destination);
+        return known != null ? known : queues.computeIfAbsent(destination, this::open);
+    }
+
+    private LogQueue open(Destination destination) {
+        LogQueue queue = new LogQueue(name(destination), sink(destination), () -> identity);
+        queue.start();
+        return queue;
+    }
+
+    private static String name(Destination destination) {
+        return switch (destination) {
+            case Destination.Descriptor(int number) -> "fd" + number;
+            case Destination.Socket(EndpointSpec endpoint, boolean _) -> endpoint.text();
+            case Destination.Ring(String name) -> "ring-" + name;
+        };
+    }
+
+    private LogSink sink(Destination destination) {
+        return switch (destination) {
+            case Destination.Ring(String name) -> new RingSink(rings, name);
+            case Destination.Descriptor(int number) -> new DescriptorSink(number);
+            case Destination.Socket(EndpointSpec endpoint, boolean stream) ->
+                    stream && !(endpoint instanceof EndpointSpec.Descriptor)
+                            ? new StreamSink(endpoint)
+                            : datagrams(endpoint);
+        };
+    }
+
+    private static LogSink datagrams(EndpointSpec endpoint) {
+        return switch (endpoint) {
+            case EndpointSpec.Inet(var address, int port) ->
+                    new DatagramSink(address == null ? "127.0.0.1" : address.toString(), port);
+            case EndpointSpec.Host(String host, int port) -> new DatagramSink(host, port);
+            case EndpointSpec.Unix(String path) -> new UnixDatagramSink(path);
+            case EndpointSpec.AbstractUnix(String path) -> new UnixDatagramSink("\0" + path);
+            case EndpointSpec.Descriptor(int number) -> new DescriptorSink(number);
+        };
+    }
+
+    /** What {@code ring} sections keep. */
+    public Rings rings() {
+        return rings;
+    }
+
+    /** Lines lost since the start, because a queue was full or a target away. */
+    public long dropped() {
+        return droppedByFormer.get()
+                + queues.values().stream().mapToLong(LogQueue::dropped).sum()
+                + rings.figures().stream().mapToLong(Rings.Figures::dropped).sum();
+    }
+
+    /** Lines handed to the system since the start. */
+    public long sent() {
+        return sentByFormer.get() + queues.values().stream().mapToLong(LogQueue::sent).sum();
+    }
+
+    /** Sends what waits, for at most a second a target, and ends. */
+    @Override
+    public void close() {
+        queues.values().forEach(LogQueue::close);
+        rings.close();
+    }
+}

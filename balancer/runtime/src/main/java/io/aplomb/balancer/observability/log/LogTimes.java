@@ -1,0 +1,55 @@
+package io.aplomb.balancer.observability.log;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Times as headers have them. Remembers the texts of the last second; for one thread. */
+final class LogTimes {
+
+    private static final long US_PER_SECOND = 1_000_000;
+    private static final DateTimeFormatter BSD =
+            DateTimeFormatter.ofPattern("MMM ppd HH:mm:ss", Locale.US);
+    private static final DateTimeFormatter ISO_SECOND =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss", Locale.US);
+    private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("xxx", Locale.US);
+
+    private long second = Long.MIN_VALUE;
+    private String bsdText = "";
+    private String isoText = "";
+    private String offsetText = "";
+    private int year;
+
+    /** {@code Oct 5 14:10:11}. */
+    String bsd(long wallUs, ZoneId zone) {
+        remember(wallUs, zone);
+        return bsdText;
+    }
+
+    int year(long wallUs, ZoneId zone) {
+        remember(wallUs, zone);
+        return year;
+    }
+
+    /** {@code 2026-10-05T14:10:11.000123+02:00}. */
+    void appendIso(StringBuilder out, long wallUs, ZoneId zone) {
+        remember(wallUs, zone);
+        String micros = Long.toString(Math.floorMod(wallUs, US_PER_SECOND) + US_PER_SECOND);
+        out.append(isoText).append('.').append(micros, 1, micros.length()).append(offsetText);
+    }
+
+    private void remember(long wallUs, ZoneId zone) {
+        long epochSecond = Math.floorDiv(wallUs, US_PER_SECOND);
+        if (epochSecond == second) {
+            return;
+        }
+        second = epochSecond;
+        ZonedDateTime time = Instant.ofEpochSecond(epochSecond).atZone(zone);
+        year = time.getYear();
+        bsdText = BSD.format(time);
+        isoText = ISO_SECOND.format(time);
+        offsetText = OFFSET.format(time.getOffset());
+    }
+}

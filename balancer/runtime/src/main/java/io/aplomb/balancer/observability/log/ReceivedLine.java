@@ -1,0 +1,174 @@
+package io.aplomb.balancer.observability.log;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A syslog message taken apart, of RFC 3164 or RFC 5424. What is neither is a message as a whole,
+ * with its priority if it has one. All texts have one char an octet.
+ *
+ * @param whole as it came, without line end
+ * @param priority facility times 8 plus severity, -1 for none; as big as the sender wrote it
+ * @param time as written by the sender
+ * @param structuredData with its brackets
+ */
+record ReceivedLine(
+        String whole,
+        int priority,
+        @Nullable Time time,
+        @Nullable String host,
+        @Nullable String tag,
+        @Nullable String processId,
+        @Nullable String messageId,
+        @Nullable String structuredData,
+        String message) {
+
+    private static final Pattern PRIORITY = Pattern.compile("<([0-9]{1,8})>");
+
+    /** {@code Oct 5 14:10:11 host tag[pid]: message}, RFC 3164 section 4.1. */
+    private static final Pattern BSD =
+            Pattern.compile(
+                    "((?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec) [ 0-3][0-9]"
+                            + " [0-9]{2}:[0-9]{2}:[0-9]{2}) ([^ ]+) "
+                            + "(?:([^ :\\[]+)(?:\\[([^ \\]]*)])?: )?(.*)",
+                    Pattern.DOTALL);
+
+    /** The header of RFC 5424 section 6, from its version to before the structured data. */
+    private static final Pattern ISO =
+            Pattern.compile("1 ([^ ]+) ([^ ]+) ([^ ]+) ([^ ]+) ([^ ]+) (?=[-\\[])");
+
+    private static final Pattern ISO_DATE =
+            Pattern.compile("[0-9]{4}-(0[1-9]|1[0-2])-([0-9]{2})T([0-9]{2}:[0-9]{2}:[0-9]{2}).*");
+
+    private static final List<String> MONTHS =
+            List.of(
+                    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov",
+                    "Dec");
+
+    /** A sender's clock in its own words. */
+    sealed interface Time {
+        /** For a header of RFC 3164: the digits of the sender, whatever its zone. */
+        String bsd();
+
+        /**
+         * For a header of RFC 5424.
+         *
+         * @param year for times that have none
+         */
+        String iso(int year);
+
+        /** {@code Oct 5 14:10:11}. */
+        record Bsd(String bsd) implements Time {
+            @Override
+            public String iso(int year) {
+                int month = MONTHS.indexOf(bsd.substring(0, 3)) + 1;
+                String day = bsd.substring(4, 6).replace(' ', '0');
+                // RFC 3339 section 4.3: the offset of a time whose zone is unknown.
+                return String.format(
+                        Locale.ROOT, "%04d-%02d-%sT%s-00:00", year, month, day, bsd.substring(7));
+            }
+        }
+
+        /** {@code 2003-10-11T22:14:15.003Z}. */
+        record Iso(String text, String bsd) implements Time {
+            @Override
+            public String iso(int year) {
+                return text;
+            }
+        }
+    }
+
+    /** Whether its sender said that it knows no time (RFC 5424 section 6.2.3). */
+    boolean hasNilTime() {
+        return whole.startsWith("<" + priority + ">1 - ");
+    }
+
+    /** Takes a message apart; any text is one. */
+    static ReceivedLine of(String whole) {
+        Matcher priority = PRIORITY.matcher(whole);
+        if (!priority.lookingAt()) {
+            return bare(whole, -1, whole);
+        }
+        int number = Integer.parseInt(priority.group(1));
+        String rest = whole.substring(priority.end());
+        Matcher iso = ISO.matcher(rest);
+        int dataEnd = iso.lookingAt() ? structuredDataEnd(rest, iso.end()) : -1;
+        if (dataEnd >= 0) {
+            return new ReceivedLine(
+                    whole,
+                    number,
+                    time(iso.group(1)),
+                    present(iso.group(2)),
+                    present(iso.group(3)),
+                    present(iso.group(4)),
+                    present(iso.group(5)),
+                    present(rest.substring(iso.end(), dataEnd)),
+                    rest.substring(Math.min(rest.length(), dataEnd + 1)));
+        }
+        Matcher bsd = BSD.matcher(rest);
+        if (bsd.matches()) {
+            return new ReceivedLine(
+                    whole,
+                    number,
+                    new Time.Bsd(bsd.group(1)),
+                    bsd.group(2),
+                    bsd.group(3),
+                    bsd.group(4),
+                    null,
+                    null,
+                    bsd.group(5));
+        }
+        return bare(whole, number, rest);
+    }
+
+    /**
+     * Where the structured data that begins there ends (RFC 5424 section 6.3), -1 if it does not.
+     * No pattern: those of Java need a stack as deep as the text is long.
+     */
+    private static int structuredDataEnd(String text, int begin) {
+        int at = begin;
+        if (text.charAt(at) == '-') {
+            at++;
+        } else {
+            boolean inElement = false;
+            boolean inValue = false;
+            while (at < text.length() && (inElement || text.charAt(at) == '[')) {
+                char next = text.charAt(at);
+                if (inValue && next == '\\') {
+                    at++;
+                } else if (next == '"') {
+                    inValue = !inValue;
+                } else if (!inValue) {
+                    inElement = next != ']';
+                }
+                at++;
+            }
+            if (inElement) {
+                return -1;
+            }
+        }
+        boolean ends = at >= text.length() || text.charAt(at) == ' ';
+        return ends ? Math.min(at, text.length()) : -1;
+    }
+
+    private static ReceivedLine bare(String whole, int priority, String message) {
+        return new ReceivedLine(whole, priority, null, null, null, null, null, null, message);
+    }
+
+    private static @Nullable String present(String field) {
+        return field.equals("-") ? null : field;
+    }
+
+    private static @Nullable Time time(String text) {
+        Matcher date = ISO_DATE.matcher(text);
+        if (!date.matches()) {
+            return null;
+        }
+        String month = MONTHS.get(Integer.parseInt(date.group(1)) - 1);
+        String day = date.group(2).replaceFirst("^0", " ");
+        return new Time.Iso(text, month + " " + day + " " + date.group(3));
+    }
+}

@@ -1,0 +1,138 @@
+package io.aplomb.balancer.observability.log;
+
+import io.aplomb.balancer.expr.log.LogFormat;
+import io.aplomb.balancer.expr.log.LogFormats;
+import io.aplomb.balancer.model.LogSettings;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.Termination.Cause;
+import io.aplomb.http.Dialect;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the line of a stream when its frontend wants one (manual 8.3): {@code dontlognull}, {@code
+ * dontlog-normal}, {@code log-separate-errors}, {@code logasap}, {@code set-log-level}.
+ */
+public final class RequestLog {
+
+    private static final int LEVEL_ERROR = 3;
+    private static final int LEVEL_INFO = 6;
+    private static final int FIRST_ERROR_STATUS = 500;
+
+    private final LogDispatcher dispatcher;
+
+    public RequestLog(LogDispatcher dispatcher) {
+        this.dispatcher = dispatcher;
+    }
+
+    /**
+     * The response's head (HTTP) or the connection to the server (TCP) is there: with {@code
+     * logasap}, or a format that has nothing to wait for, the line is written now, and {@link
+     * #ended} will write none.
+     */
+    public void begun(Stream stream) {
+        if (isEarly(stream)) {
+            stream.figures().early(true);
+            write(stream);
+            stream.figures().loggedEarly();
+        }
+    }
+
+    private static boolean isEarly(Stream stream) {
+        LogSettings settings = stream.frontendConfig().log();
+        // Whether a session is empty or normal shows only at its end.
+        return settings.logAsap()
+                || (!settings.targets().isEmpty()
+                        && !settings.dontLogNull()
+                        && !settings.dontLogNormal()
+                        && stream.requestBuffer().dialect() == Dialect.HAPROXY
+                        && !settings.format().awaitsEnd());
+    }
+
+    /** The stream is over. */
+    public void ended(Stream stream) {
+        if (!stream.figures().early()) {
+            stream.figures().early(stream.frontendConfig().log().logAsap());
+            write(stream);
+        }
+    }
+
+    /**
+     * A connection ended in its handshakes ({@code error-log-format}, or HAProxy's own line). It is
+     * an error, so {@code dontlog-normal} does not silence it. As HAProxy, says nothing for a proxy
+     * without any log format.
+     *
+     * @param silence whether the client just said too little
+     */
+    public void connectionFailed(Stream stream, boolean silence) {
+        LogSettings settings = stream.frontendConfig().log();
+        if (!settings.targets().isEmpty() && !(silence && settings.dontLogNull())) {
+            LogFormat configured = settings.errorFormat();
+            if (configured == null && settings.format() == LogFormats.CONNECT) {
+                return;
+            }
+            LogFormat format = configured == null ? LogFormats.CONNECTION_ERROR : configured;
+            int level = settings.separateErrors() ? LEVEL_ERROR : LEVEL_INFO;
+            send(stream, settings, format, level);
+        }
+    }
+
+    private void write(Stream stream) {
+        LogSettings settings = stream.frontendConfig().log();
+        if (settings.targets().isEmpty()) {
+            return;
+        }
+        boolean failed = failed(stream);
+        if ((settings.dontLogNormal() && !failed)
+                || (settings.dontLogNull()
+                        && isNull(stream)
+                        && !(settings.logAsap() && stream.serverConnection() != null))) {
+            return;
+        }
+        int level = stream.ruleState().logLevel();
+        if (level == Stream.LOG_SILENT) {
+            return;
+        }
+        if (level == Stream.LOG_LEVEL_UNSET) {
+            level = failed && settings.separateErrors() ? LEVEL_ERROR : LEVEL_INFO;
+        }
+        boolean headless =
+                stream.requestHead() == null && stream.frontendConfig().mode() == Proxy.Mode.HTTP;
+        LogFormat ofErrors = headless ? settings.errorFormat() : null;
+        send(stream, settings, ofErrors == null ? settings.format() : ofErrors, level);
+    }
+
+    private void send(Stream stream, LogSettings settings, LogFormat format, int level) {
+        stream.evaluateIn(stream.frontendConfig());
+        stream.figures().loggedAs(stream.frontendRuntime().logLines().getAndIncrement());
+        String data = render(settings.structuredData(), stream);
+        dispatcher.log(settings, level, stream.wallClockUs(), data, render(format, stream));
+    }
+
+    private static String render(@Nullable LogFormat format, Stream stream) {
+        if (format == null) {
+            return "";
+        }
+        StringBuilder out = new StringBuilder(256);
+        format.render(stream, out);
+        return out.toString();
+    }
+
+    /** Nothing came from the client: a probe of another program. */
+    private static boolean isNull(Stream stream) {
+        return stream.figures().bytesFromClient() == 0
+                && !stream.figures().isHeard()
+                && stream.requestHead() == null;
+    }
+
+    private static boolean failed(Stream stream) {
+        Cause cause = stream.termination().cause();
+        boolean normal = cause == Cause.NORMAL || cause == Cause.LOCAL;
+        boolean retried = cause == Cause.NORMAL && stream.figures().retries() > 0;
+        boolean http = stream.frontendConfig().mode() == Proxy.Mode.HTTP;
+        return stream.figures().redispatched()
+                || !normal
+                || retried
+                || (http && stream.figures().status() >= FIRST_ERROR_STATUS);
+    }
+}

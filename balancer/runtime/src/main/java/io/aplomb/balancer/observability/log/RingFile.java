@@ -1,0 +1,91 @@
+package io.aplomb.balancer.observability.log;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@code backing-file} of a ring: its lines, written round and round in a file of fixed size. A
+ * NUL follows the newest. It is written, not mapped, so that a full disk is an error and not a
+ * crash. One thread at a time.
+ */
+final class RingFile {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RingFile.class);
+
+    private final Path path;
+    private final RandomAccessFile file;
+    private final int sizeBytes;
+    private int position;
+    private boolean failed;
+
+    private RingFile(Path path, int sizeBytes) throws IOException {
+        this.path = path;
+        this.sizeBytes = sizeBytes;
+        this.file = new RandomAccessFile(path.toFile(), "rw");
+    }
+
+    /**
+     * Begins a new file and keeps the former one as NAME.bak; null, after a warning, if it cannot.
+     */
+    static @Nullable RingFile create(String name, int sizeBytes) {
+        Path path = Path.of(name);
+        try {
+            if (Files.isRegularFile(path) && Files.size(path) == 0) {
+                Files.delete(path);
+            } else if (Files.isRegularFile(path)) {
+                Files.move(path, Path.of(name + ".bak"), StandardCopyOption.REPLACE_EXISTING);
+            }
+            Files.createFile(
+                    path,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rw-------")));
+            return new RingFile(path, sizeBytes);
+        } catch (IOException failure) {
+            LOG.warn("backing-file {} cannot be created: {}", name, failure.toString());
+            return null;
+        }
+    }
+
+    /** Adds a line without line end. */
+    void append(byte[] line) {
+        int length = Math.min(line.length, sizeBytes - 2);
+        byte[] bytes = Arrays.copyOf(line, length + 2);
+        bytes[length] = '\n';
+        bytes[length + 1] = 0;
+        int first = Math.min(bytes.length, sizeBytes - position);
+        try {
+            file.seek(position);
+            file.write(bytes, 0, first);
+            if (first < bytes.length) {
+                file.seek(0);
+                file.write(bytes, first, bytes.length - first);
+            }
+            position = (position + length + 1) % sizeBytes;
+        } catch (IOException failure) {
+            warnOnce(failure);
+        }
+    }
+
+    void close() {
+        try {
+            file.close();
+        } catch (IOException failure) {
+            warnOnce(failure);
+        }
+    }
+
+    private void warnOnce(IOException failure) {
+        if (!failed) {
+            failed = true;
+            LOG.warn("backing-file {} loses lines: {}", path, failure.toString());
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.aplomb.balancer.observability.log;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.aplomb.balancer.model.LogRing;
+import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.balancer.tls.CheckTls;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** All rings of the process. They outlive reloads with what they hold. Any thread. */
+public final class Rings implements AutoCloseable {
+
+    private volatile Map<String, Live> live = Map.of();
+
+    private volatile Contexts contexts = _ -> null;
+
+    private record Live(LogRing config, RingBuffer buffer, List<RingSender> senders) {}
+
+    /** What receivers with {@code ssl} are spoken to with. Any thread. */
+    public interface Contexts {
+        @Nullable CheckTls of(TlsClient settings);
+    }
+
+    /** Keeps the rings of a configuration from now on, and no others. */
+    public synchronized void use(List<LogRing> wanted, Contexts tls) {
+        contexts = tls;
+        Map<String, Live> next = new LinkedHashMap<>();
+        for (LogRing ring : wanted) {
+            Live former = live.get(ring.name());
+            next.put(
+                    ring.name(),
+                    former != null && former.config.equals(ring) ? former : started(ring, former));
+        }
+        live.forEach(
+                (name, former) -> {
+                    if (next.get(name) != former) {
+                        former.senders.forEach(RingSender::close);
+                    }
+                    if (!next.containsKey(name)) {
+                        former.buffer.backWith(null);
+                    }
+                });
+        live = next;
+    }
+
+    private Live started(LogRing ring, @Nullable Live former) {
+        RingBuffer buffer = former == null ? new RingBuffer(ring.sizeBytes()) : former.buffer;
+        buffer.resize(ring.sizeBytes());
+        String file = ring.backingFile();
+        buffer.backWith(file == null ? null : RingFile.create(file, ring.sizeBytes()));
+        List<RingSender> senders = new ArrayList<>();
+        for (LogRing.Receiver receiver : ring.receivers()) {
+            long from = buffer.begin();
+            for (RingSender sender : former == null ? List.<RingSender>of() : former.senders) {
+                if (sender.isFor(receiver.name())) {
+                    sender.close();
+                    from = sender.position();
+                }
+            }
+            RingSender sender =
+                    new RingSender(ring, receiver, buffer, from, tls -> contexts.of(tls));
+            sender.start();
+            senders.add(sender);
+        }
+        return new Live(ring, buffer, senders);
+    }
+
+    @Nullable LogRing config(String name) {
+        Live ring = live.get(name);
+        return ring == null ? null : ring.config;
+    }
+
+    @Nullable RingBuffer buffer(String name) {
+        Live ring = live.get(name);
+        return ring == null ? null : ring.buffer;
+    }
+
+    /**
+     * What there is to know of each.
+     *
+     * @param dropped lines that receivers missed because they were too slow or away
+     */
+    public record Figures(String name, long dropped, String description) {}
+
+    public List<Figures> figures() {
+        return live.values().stream()
+                .map(
+                        ring ->
+                                new Figures(
+                                        ring.config.name(),
+                                        ring.senders.stream().mapToLong(RingSender::missed).sum(),
+                                        ring.config.description()))
+                .toList();
+    }
+
+    /**
+     * Someone who reads one.
+     *
+     * @param fromNow whether what is there already is left out
+     * @return null when there is no such ring
+     */
+    public @Nullable Reader reader(String name, boolean fromNow) {
+        RingBuffer buffer = buffer(name);
+        return buffer == null ? null : new Reader(buffer, fromNow ? buffer.end() : buffer.begin());
+    }
+
+    /** Reads a ring in its order; for one thread. */
+    public static final class Reader {
+        private final RingBuffer buffer;
+        private long next;
+
+        private Reader(RingBuffer buffer, long next) {
+            this.buffer = buffer;
+            this.next = next;
+        }
+
+        /** What has come since, each line with its end; waits for at most so long, 0 for not. */
+        public String read(long patienceMs) throws InterruptedException {
+            if (patienceMs > 0) {
+                buffer.await(next, patienceMs);
+            }
+            StringBuilder out = new StringBuilder();
+            RingBuffer.Lines found = buffer.from(next);
+            while (!found.lines().isEmpty()) {
+                found.lines()
+                        .forEach(line -> out.append(new String(line, ISO_8859_1)).append('\n'));
+                next = found.next();
+                found = buffer.from(next);
+            }
+            return out.toString();
+        }
+    }
+
+    /** Sends what waits, for at most a second a receiver, and ends. */
+    @Override
+    public void close() {
+        use(List.of(), contexts);
+    }
+}

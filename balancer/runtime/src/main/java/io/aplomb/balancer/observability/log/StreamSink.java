@@ -1,0 +1,47 @@
+package io.aplomb.balancer.observability.log;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import java.io.IOException;
+
+/**
+ * A connection to a syslog server, lines told apart by their line ends (RFC 6587 section 3.4.2). It
+ * is opened at the first line and again after a failure, at most once in {@value #RETRY_MS} ms.
+ */
+final class StreamSink implements LogSink {
+
+    /** Lines that come while a server is away must not each try to connect. */
+    private static final long RETRY_MS = 1_000;
+
+    private static final int CONNECT_TIMEOUT_MS = 2_000;
+    private static final long NS_PER_MS = 1_000_000;
+
+    private final StreamLink link;
+    private long notBeforeNs = System.nanoTime();
+
+    StreamSink(EndpointSpec endpoint) {
+        this.link =
+                new StreamLink(
+                        new StreamLink.Route(endpoint, null, new byte[0]),
+                        CONNECT_TIMEOUT_MS,
+                        0,
+                        null);
+    }
+
+    @Override
+    public void send(byte[] line) throws IOException {
+        if (System.nanoTime() - notBeforeNs < 0) {
+            throw new IOException("the log server was away a moment ago");
+        }
+        try {
+            link.send(line);
+        } catch (IOException away) {
+            notBeforeNs = System.nanoTime() + RETRY_MS * NS_PER_MS;
+            throw away;
+        }
+    }
+
+    @Override
+    public void close() {
+        link.close();
+    }
+}

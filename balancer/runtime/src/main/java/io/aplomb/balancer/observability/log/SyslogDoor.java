@@ -1,0 +1,141 @@
+package io.aplomb.balancer.observability.log;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.LogForward;
+import io.aplomb.balancer.state.Gauge;
+import io.aplomb.balancer.transport.Admission;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.Listener;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.TlsContexts;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Who sends syslog to a {@code bind} line of a {@code log-forward} section. Event loops. */
+final class SyslogDoor implements Admission {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SyslogDoor.class);
+
+    /** Whoever is one too many waits in the kernel's queue and is looked at again so often. */
+    private static final long ASK_AGAIN_MS = 100;
+
+    private final LogForward section;
+    private final Bind bind;
+    private final TlsContexts tls;
+    private final Gauge senders;
+    private final Consumer<String> messages;
+
+    /**
+     * @param senders those of all lines of the section
+     * @param messages is given each message, without waiting
+     */
+    SyslogDoor(
+            LogForward section,
+            Bind bind,
+            TlsContexts tls,
+            Gauge senders,
+            Consumer<String> messages) {
+        this.section = section;
+        this.bind = bind;
+        this.tls = tls;
+        this.senders = senders;
+        this.messages = messages;
+    }
+
+    @Override
+    public long tryEnter() {
+        return senders.tryIncrement(section.maxConn()) ? 0 : ASK_AGAIN_MS;
+    }
+
+    @Override
+    public void accepted(Listener listener, Channel connection, Loop loop) {
+        if (bind.tls() != null) {
+            connection.pipeline().addLast(tls.acceptedOn(bind));
+        }
+        connection.pipeline().addLast(new Sender(loop));
+        loop.adopt(connection);
+    }
+
+    /** Nothing came for too long. */
+    private static final class Silence extends Deadline {
+        private final ChannelHandlerContext ctx;
+
+        Silence(ChannelHandlerContext ctx) {
+            this.ctx = ctx;
+        }
+
+        @Override
+        protected void expired(long nowMs) {
+            ChannelFuture _ = ctx.close();
+        }
+    }
+
+    /** One connection. */
+    private final class Sender extends ChannelInboundHandlerAdapter {
+
+        private final Loop loop;
+
+        /** Room for one message and what one read brings besides. */
+        private final ByteBuf input = Unpooled.buffer(SyslogFrames.MAX_BYTES);
+
+        private @Nullable Silence silence;
+
+        Sender(Loop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext ctx) {
+            silence = new Silence(ctx);
+            awaitMore();
+        }
+
+        private void awaitMore() {
+            if (silence != null && section.clientTimeoutMs() > 0) {
+                loop.armIn(silence, section.clientTimeoutMs());
+            }
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object data) {
+            ByteBuf bytes = (ByteBuf) data;
+            input.discardReadBytes().writeBytes(bytes);
+            bytes.release();
+            awaitMore();
+            try {
+                String message = SyslogFrames.next(input);
+                while (message != null) {
+                    messages.accept(message);
+                    message = SyslogFrames.next(input);
+                }
+            } catch (SyslogFrames.MalformedException other) {
+                LOG.debug("{}: {}", section.name(), other.getMessage());
+                ChannelFuture _ = ctx.close();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            if (silence != null) {
+                loop.forget(silence);
+            }
+            input.release();
+            senders.decrement();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            Faults.report(cause);
+            ChannelFuture _ = ctx.close();
+        }
+    }
+}

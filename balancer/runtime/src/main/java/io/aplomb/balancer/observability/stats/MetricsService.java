@@ -1,0 +1,65 @@
+package io.aplomb.balancer.observability.stats;
+
+import io.aplomb.balancer.routing.stick.StickTable;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.FrontendRuntime;
+import io.aplomb.balancer.state.RunningProxies;
+import java.util.Collection;
+
+/** Answers {@code http-request use-service}. Any thread; does not block. */
+public final class MetricsService {
+
+    private static final String CONTENT_TYPE = "text/plain; version=0.0.4";
+
+    private final SnapshotReader reader;
+
+    public MetricsService(SnapshotReader reader) {
+        this.reader = reader;
+    }
+
+    /**
+     * The answer to a request.
+     *
+     * @param query of the request's target, without the question mark
+     */
+    public StatsAnswer answer(
+            RunningProxies proxies, Collection<StickTable> tables, String method, String query) {
+        if (!reads(method)) {
+            return notAllowed();
+        }
+        MetricsQuery wanted = MetricsQuery.parse(query);
+        if (wanted == null) {
+            return StatsAnswer.text(400, "text/plain", "Unknown scope\n");
+        }
+        String text = new PrometheusText(reader.read(proxies), wanted).write(tables);
+        return StatsAnswer.text(200, CONTENT_TYPE, text);
+    }
+
+    /** The page of nginx's {@code stub_status}, blank for blank: monitors read it by position. */
+    public StatsAnswer stub(RunningProxies proxies, String method) {
+        long open = 0;
+        long accepted = 0;
+        long requests = 0;
+        for (FrontendRuntime each : proxies.frontends()) {
+            open += each.openConnections().current();
+            accepted += each.counters().total(Counter.CONNECTIONS);
+            requests += each.counters().total(Counter.REQUESTS);
+        }
+        long passed = proxies.backends().stream().mapToLong(it -> it.sessions().current()).sum();
+        // This request is one of them; those of HTTP/2 share their connections.
+        long busy = Math.min(open, passed + 1);
+        String text =
+                ("Active connections: %d \nserver accepts handled requests\n %d %d %d \n"
+                                + "Reading: 0 Writing: %d Waiting: %d \n")
+                        .formatted(open, accepted, accepted, requests, busy, open - busy);
+        return reads(method) ? StatsAnswer.text(200, "text/plain", text) : notAllowed();
+    }
+
+    private static boolean reads(String method) {
+        return method.equals("GET") || method.equals("HEAD");
+    }
+
+    private static StatsAnswer notAllowed() {
+        return StatsAnswer.text(405, "text/plain", "Method not allowed\n");
+    }
+}

@@ -1,0 +1,64 @@
+package io.aplomb.balancer.observability.trace;
+
+import io.aplomb.balancer.observability.trace.TraceSource.Event;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.Termination.Cause;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.BiConsumer;
+
+/** The traces of all sources. They outlive reloads. Any thread. */
+public final class Traces {
+    private final List<Trace> all;
+
+    /** All that a request reads while nothing is traced. */
+    private volatile boolean anyOn;
+
+    /**
+     * @param sinks takes the name of a sink and a line, without waiting
+     */
+    public Traces(BiConsumer<String, String> sinks) {
+        all =
+                Arrays.stream(TraceSource.values())
+                        .map(source -> new Trace(source, sinks, this::stateChanged))
+                        .toList();
+    }
+
+    public List<Trace> all() {
+        return all;
+    }
+
+    public Trace of(TraceSource source) {
+        return all.get(source.ordinal());
+    }
+
+    /** A server's answer begins, or for TCP its connection is there. On the stream's loop. */
+    public void begun(Stream stream) {
+        if (anyOn) {
+            report(Event.PROGRESS, stream);
+        }
+    }
+
+    /** A stream is over. On its loop. */
+    public void ended(Stream stream) {
+        if (anyOn) {
+            Cause cause = stream.termination().cause();
+            report(cause == Cause.NORMAL || cause == Cause.LOCAL ? Event.END : Event.ERROR, stream);
+        }
+    }
+
+    private void report(Event event, Stream stream) {
+        TracedStream subject = new TracedStream(stream);
+        for (TraceSource source : subject.sources()) {
+            of(source)
+                    .report(
+                            event,
+                            event == Event.ERROR ? Trace.Level.ERROR : Trace.Level.USER,
+                            subject);
+        }
+    }
+
+    private synchronized void stateChanged() {
+        anyOn = all.stream().anyMatch(Trace::isOn);
+    }
+}

@@ -1,0 +1,94 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Writes records and what stands in them: FastCGI specification, sections 3.3, 3.4 and 8. */
+final class Records {
+
+    static final int VERSION = 1;
+    static final int HEADER_BYTES = 8;
+    static final int MOST_CONTENT_BYTES = 65_535;
+
+    static final int BEGIN_REQUEST = 1;
+    static final int ABORT_REQUEST = 2;
+    static final int END_REQUEST = 3;
+    static final int PARAMS = 4;
+    static final int STDIN = 5;
+    static final int STDOUT = 6;
+    static final int STDERR = 7;
+    static final int GET_VALUES = 9;
+    static final int GET_VALUES_RESULT = 10;
+
+    private static final int RESPONDER = 1;
+    private static final int KEEP_CONNECTION = 1;
+    private static final int BEGIN_BYTES = 8;
+    private static final int MOST_SHORT_LENGTH = 127;
+    private static final int LONG_LENGTH = 1 << 31;
+
+    private Records() {}
+
+    /** The header of a record, whose content is to follow without padding. */
+    static void header(ByteBuf out, int type, int id, int contentBytes) {
+        out.writeByte(VERSION).writeByte(type).writeShort(id).writeShort(contentBytes);
+        out.writeShort(0);
+    }
+
+    /** Opens a request; {@code keeps} asks the application to leave the connection open. */
+    static void begin(ByteBuf out, int id, boolean keeps) {
+        header(out, BEGIN_REQUEST, id, BEGIN_BYTES);
+        out.writeShort(RESPONDER).writeByte(keeps ? KEEP_CONNECTION : 0).writeZero(5);
+    }
+
+    /** Writes parameters, which may be longer than a record, and their end. */
+    static void parameters(ByteBuf out, int id, ByteBuf pairs) {
+        while (pairs.isReadable()) {
+            int count = Math.min(pairs.readableBytes(), MOST_CONTENT_BYTES);
+            header(out, PARAMS, id, count);
+            out.writeBytes(pairs, count);
+        }
+        header(out, PARAMS, id, 0);
+    }
+
+    /** A name and its value, one char an octet. */
+    static void pair(ByteBuf out, String name, String value) {
+        length(out, name.length());
+        length(out, value.length());
+        out.writeCharSequence(name, StandardCharsets.ISO_8859_1);
+        out.writeCharSequence(value, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Reads names and values, as far as they are whole. */
+    static Map<String, String> pairs(ByteBuf in) {
+        Map<String, String> pairs = new HashMap<>();
+        while (in.isReadable()) {
+            int nameBytes = readLength(in);
+            int valueBytes = readLength(in);
+            if ((long) nameBytes + valueBytes > in.readableBytes()) {
+                break;
+            }
+            pairs.put(
+                    in.readString(nameBytes, StandardCharsets.ISO_8859_1),
+                    in.readString(valueBytes, StandardCharsets.ISO_8859_1));
+        }
+        return pairs;
+    }
+
+    /** One that is cut counts as longer than any record. */
+    private static int readLength(ByteBuf in) {
+        if (in.isReadable() && in.getByte(in.readerIndex()) >= 0) {
+            return in.readByte();
+        }
+        return in.isReadable(Integer.BYTES) ? in.readInt() & ~LONG_LENGTH : Integer.MAX_VALUE;
+    }
+
+    private static void length(ByteBuf out, int length) {
+        if (length <= MOST_SHORT_LENGTH) {
+            out.writeByte(length);
+        } else {
+            out.writeInt(length | LONG_LENGTH);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.balancer.expr.acl.Condition;
+import io.aplomb.balancer.expr.facts.ConnectionFacts;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.model.FastCgiApp.Parameter;
+import io.aplomb.balancer.model.Rule;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.netty.buffer.ByteBuf;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an application is told of a request (RFC 3875 section 4.1, manual 10.2): its header fields,
+ * the usual parameters, and those of the configuration, which come before the usual ones.
+ */
+final class RequestParameters {
+
+    static final String CONTENT_LENGTH = "CONTENT_LENGTH";
+
+    /**
+     * Fields between two hops, credentials, and one that old scripts take for a proxy's address.
+     * Who expects leave to send a body got it before the application is asked.
+     */
+    private static final Set<String> HIDDEN =
+            Set.of(
+                    "connection",
+                    "expect",
+                    "keep-alive",
+                    "authorization",
+                    "proxy",
+                    "proxy-authorization",
+                    "proxy-authenticate",
+                    "te",
+                    "trailers",
+                    "transfer-encoding",
+                    "upgrade");
+
+    private static final String SOFTWARE = "Aplomb";
+
+    private final FastCgiApp app;
+    private final HttpHead head;
+    private final SampleContext context;
+    private final Map<String, String> all = new LinkedHashMap<>();
+
+    private RequestParameters(FastCgiApp app, HttpHead head, SampleContext context) {
+        this.app = app;
+        this.head = head;
+        this.context = context;
+    }
+
+    /** Whether the request's path can name a script. */
+    static boolean suit(FastCgiApp app, HttpHead head) {
+        return ScriptName.of(app, pathOf(head.target())) != null;
+    }
+
+    /**
+     * Writes all of them but CONTENT_LENGTH.
+     *
+     * @param context in which the rules of the application are evaluated
+     */
+    static void write(ByteBuf out, FastCgiApp app, HttpHead head, SampleContext context) {
+        RequestParameters parameters = new RequestParameters(app, head, context);
+        parameters.writeFields(out);
+        parameters.evaluateRules();
+        parameters.addUsual();
+        parameters.all.forEach(
+                (name, value) -> {
+                    if (!value.isEmpty()) {
+                        Records.pair(out, name, value);
+                    }
+                });
+    }
+
+    private void writeFields(ByteBuf out) {
+        Set<String> hidden = new HashSet<>(HIDDEN);
+        for (Rule<String> rule : app.passedHeaders()) {
+            if (applies(rule.condition())) {
+                hidden.remove(rule.action());
+            }
+        }
+        head.forEach(
+                (name, value) -> {
+                    String lower = name.toLowerCase(Locale.ROOT);
+                    if (lower.equals("content-type")) {
+                        Records.pair(out, "CONTENT_TYPE", value);
+                    } else if (!lower.equals("content-length") && !hidden.contains(lower)) {
+                        Records.pair(out, "HTTP_" + capitals(lower), value);
+                    }
+                });
+    }
+
+    private static String capitals(String name) {
+        StringBuilder out = new StringBuilder(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            char c = name.charAt(i);
+            boolean letter = c >= 'a' && c <= 'z';
+            out.append(letter ? (char) (c - 'a' + 'A') : c >= '0' && c <= '9' ? c : '_');
+        }
+        return out.toString();
+    }
+
+    private boolean applies(@Nullable Condition condition) {
+        return condition == null || condition.holds(context);
+    }
+
+    /** Of two rules for one parameter the last one that applies counts, even if it is empty. */
+    private void evaluateRules() {
+        Map<String, Parameter> last = new LinkedHashMap<>();
+        for (Rule<Parameter> rule : app.parameters()) {
+            if (applies(rule.condition())) {
+                last.put(rule.action().name(), rule.action());
+            }
+        }
+        for (Parameter parameter : last.values()) {
+            String value = parameter.value().render(context);
+            if (!value.isEmpty()) {
+                all.put(parameter.name(), value);
+            }
+        }
+    }
+
+    private void addUsual() {
+        usual("GATEWAY_INTERFACE", "CGI/1.1");
+        usual("DOCUMENT_ROOT", app.documentRoot());
+        usual("REQUEST_URI", head.target());
+        usual("REQUEST_METHOD", head.method());
+        usual("SERVER_PROTOCOL", "HTTP/" + head.version());
+        usual("SERVER_SOFTWARE", SOFTWARE);
+        addAddresses(context.clientConnection());
+        addScript(all.getOrDefault("REQUEST_URI", ""));
+    }
+
+    private void addAddresses(ConnectionFacts client) {
+        String host = head.firstValue(FieldName.HOST);
+        usual("SERVER_NAME", host.isEmpty() ? text(client.destination()) : host);
+        usual("SERVER_PORT", Integer.toString(client.destinationPort()));
+        usual("REMOTE_ADDR", text(client.source()));
+        usual("REMOTE_PORT", Integer.toString(client.sourcePort()));
+        usual("HTTPS", client.tls() == null ? "" : "on");
+    }
+
+    private void addScript(String target) {
+        int query = target.indexOf('?');
+        usual("QUERY_STRING", query < 0 ? "" : target.substring(query + 1));
+        boolean given = all.containsKey("SCRIPT_NAME");
+        ScriptName name = given ? null : ScriptName.of(app, pathOf(target));
+        if (name != null) {
+            usual("SCRIPT_NAME", name.script());
+            usual("PATH_INFO", name.pathInfo());
+        }
+        String root = all.getOrDefault("DOCUMENT_ROOT", "");
+        usual("SCRIPT_FILENAME", root + all.getOrDefault("SCRIPT_NAME", ""));
+        String info = all.getOrDefault("PATH_INFO", "");
+        usual("PATH_TRANSLATED", info.isEmpty() ? "" : root + info);
+    }
+
+    private void usual(String name, String value) {
+        all.putIfAbsent(name, value);
+    }
+
+    private static String text(@Nullable IpAddress address) {
+        return address == null ? "" : address.toString();
+    }
+
+    /** The path of a target, without query, scheme and host; empty where it has none. */
+    private static String pathOf(String target) {
+        int query = target.indexOf('?');
+        String whole = query < 0 ? target : target.substring(0, query);
+        if (whole.startsWith("/")) {
+            return whole;
+        }
+        int scheme = whole.indexOf("://");
+        int slash = scheme < 0 ? -1 : whole.indexOf('/', scheme + 3);
+        return slash < 0 ? "" : whole.substring(slash);
+    }
+}

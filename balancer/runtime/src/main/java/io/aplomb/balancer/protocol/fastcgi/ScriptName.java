@@ -1,0 +1,80 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.aplomb.balancer.expr.value.RegexGroups;
+import io.aplomb.balancer.expr.value.Regexes;
+import io.aplomb.balancer.model.FastCgiApp;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What of a path names a script, and what follows it (RFC 3875 sections 4.1.5 and 4.1.13, manual
+ * 10.2).
+ *
+ * @param pathInfo empty for none
+ */
+record ScriptName(String script, String pathInfo) {
+
+    private static final int ESCAPE_LENGTH = 3;
+
+    /**
+     * Looks at a path without its query.
+     *
+     * @return null for a path that is none, is wrongly escaped, has a ".." segment, or has
+     *     characters that would hide what follows them
+     */
+    static @Nullable ScriptName of(FastCgiApp app, String path) {
+        String decoded = path.isEmpty() ? null : decode(path);
+        Pattern pattern = app.pathInfo();
+        if (decoded == null
+                || decoded.indexOf('\0') >= 0
+                || (pattern != null && decoded.indexOf('\n') >= 0)) {
+            return null;
+        }
+        String script = decoded;
+        String rest = "";
+        Matcher found = pattern == null ? null : Regexes.search(pattern, decoded);
+        if (found != null && !RegexGroups.text(found, 1).isEmpty()) {
+            script = RegexGroups.text(found, 1);
+            rest = RegexGroups.text(found, 2);
+        }
+        // The application appends both to its document root.
+        if (climbs(script) || climbs(rest)) {
+            return null;
+        }
+        boolean indexed = app.index() != null && script.endsWith("/");
+        return new ScriptName(indexed ? script + app.index() : script, rest);
+    }
+
+    private static boolean climbs(String path) {
+        return ("/" + path + "/").contains("/../");
+    }
+
+    /** Takes the escapes of RFC 3986 section 2.1 off; null where one is no escape. */
+    private static @Nullable String decode(String path) {
+        if (path.indexOf('%') < 0) {
+            return path;
+        }
+        StringBuilder out = new StringBuilder(path.length());
+        int at = 0;
+        while (at < path.length()) {
+            char c = path.charAt(at);
+            if (c != '%') {
+                out.append(c);
+                at++;
+                continue;
+            }
+            if (at + ESCAPE_LENGTH > path.length()) {
+                return null;
+            }
+            int high = Character.digit(path.charAt(at + 1), 16);
+            int low = Character.digit(path.charAt(at + 2), 16);
+            if (high < 0 || low < 0) {
+                return null;
+            }
+            out.append((char) (high << 4 | low));
+            at += ESCAPE_LENGTH;
+        }
+        return out.toString();
+    }
+}

@@ -1,0 +1,186 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.base.Check;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A connection that carries several requests at a time (FastCGI specification 3.3), after asking
+ * the application how many if it is to (4.1). FastCGI has no flow control: while one client does
+ * not take its response, all wait. On its loop.
+ */
+public final class SharedConnection extends ByteToMessageDecoder {
+
+    private static final String MAX_REQS = "FCGI_MAX_REQS";
+    private static final String MPXS_CONNS = "FCGI_MPXS_CONNS";
+    private static final int MAX_ID = 65_535;
+
+    // Offsets in the header of a record.
+    private static final int TYPE = 1;
+    private static final int ID = 2;
+    private static final int LENGTH = 4;
+    private static final int PADDING = 6;
+
+    /** Who hands it out. */
+    public interface Owner {
+        /** It is known how many requests it takes. */
+        void ready();
+
+        /** Nobody waits for a response any more. */
+        void idle();
+    }
+
+    private final Channel socket;
+    private final FastCgiApp.Sharing sharing;
+    private final Owner owner;
+
+    /** By id, until the application ends them: one that was aborted still takes its place. */
+    private final Map<Integer, RequestChannel> requests = new HashMap<>();
+
+    /** 0 until it is known. */
+    private int maxRequests;
+
+    private int lastId;
+    private int openCount;
+    private int pausedCount;
+
+    public SharedConnection(Channel socket, FastCgiApp.Sharing sharing, Owner owner) {
+        this.socket = socket;
+        this.sharing = sharing;
+        this.owner = owner;
+    }
+
+    /** It is connected, and in the socket's pipeline. */
+    public void begin() {
+        if (!sharing.asks()) {
+            settle(Map.of());
+            return;
+        }
+        ByteBuf names = Unpooled.buffer();
+        Records.pair(names, MAX_REQS, "");
+        Records.pair(names, MPXS_CONNS, "");
+        ByteBuf record = socket.alloc().ioBuffer();
+        Records.header(record, Records.GET_VALUES, 0, names.readableBytes());
+        ChannelFuture _ = socket.writeAndFlush(record.writeBytes(names), socket.voidPromise());
+    }
+
+    /** Whether it takes another request, which would not wait for a slow client from its start. */
+    public boolean hasRoom() {
+        return socket.isActive() && pausedCount == 0 && requests.size() < maxRequests;
+    }
+
+    /** A channel for one request, to be spoken on by a {@link FastCgiHandler}. */
+    public Channel open() {
+        Check.state(requests.size() < maxRequests, "room for a request");
+        do {
+            lastId = lastId % MAX_ID + 1;
+        } while (requests.containsKey(lastId));
+        RequestChannel channel = new RequestChannel(this, socket, lastId);
+        requests.put(lastId, channel);
+        openCount++;
+        ChannelFuture _ = socket.eventLoop().register(channel);
+        return channel;
+    }
+
+    void pause(boolean paused) {
+        pausedCount += paused ? 1 : -1;
+        socket.config().setAutoRead(pausedCount == 0);
+    }
+
+    void closed(RequestChannel channel) {
+        if (!channel.hasBegun()) {
+            requests.remove(channel.number(), channel);
+        }
+        openCount--;
+        if (openCount == 0) {
+            owner.idle();
+        }
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        int at = in.readerIndex();
+        if (in.getByte(at) != Records.VERSION) {
+            in.skipBytes(in.readableBytes());
+            ChannelFuture _ = ctx.close();
+            return;
+        }
+        if (in.isReadable(Records.HEADER_BYTES)) {
+            int size =
+                    Records.HEADER_BYTES
+                            + in.getUnsignedShort(at + LENGTH)
+                            + in.getUnsignedByte(at + PADDING);
+            if (in.isReadable(size)) {
+                route(in.readSlice(size));
+            }
+        }
+    }
+
+    private void route(ByteBuf record) {
+        int type = record.getByte(TYPE);
+        int id = record.getUnsignedShort(ID);
+        if (id == 0 && maxRequests == 0) {
+            // Section 4.2: any other answer says that the question is unknown.
+            settle(
+                    type == Records.GET_VALUES_RESULT
+                            ? Records.pairs(
+                                    record.slice(
+                                            Records.HEADER_BYTES, record.getUnsignedShort(LENGTH)))
+                            : Map.of());
+            return;
+        }
+        RequestChannel channel =
+                type == Records.END_REQUEST ? requests.remove(id) : requests.get(id);
+        if (channel != null && channel.isOpen()) {
+            channel.pipeline().fireChannelRead(record.copy()).fireChannelReadComplete();
+        }
+    }
+
+    private void settle(Map<String, String> values) {
+        String most = values.getOrDefault(MAX_REQS, "");
+        boolean multiplexes =
+                values.containsKey(MPXS_CONNS)
+                        ? values.get(MPXS_CONNS).equals("1")
+                        : sharing.multiplexes();
+        maxRequests =
+                multiplexes
+                        ? Math.clamp(
+                                most.matches("[0-9]{1,9}")
+                                        ? Integer.parseInt(most)
+                                        : sharing.maxRequests(),
+                                1,
+                                MAX_ID)
+                        : 1;
+        owner.ready();
+    }
+
+    /** The decoder's own would read on during a pause, for it has seen no message come out. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        discardSomeReadBytes();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (socket.isWritable()) {
+            List.copyOf(requests.values()).forEach(Channel::flush);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) throws Exception {
+        super.channelInactive(ctx);
+        for (RequestChannel channel : List.copyOf(requests.values())) {
+            channel.pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        }
+    }
+}

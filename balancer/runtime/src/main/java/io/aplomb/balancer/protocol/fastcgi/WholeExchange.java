@@ -1,0 +1,84 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.aplomb.balancer.expr.SampleContext;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.HeadLimits;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+
+/** One request and its answer for who wants them whole, as health checks do. For one thread. */
+public final class WholeExchange implements AutoCloseable {
+
+    private final UnpooledByteBufAllocator allocator = UnpooledByteBufAllocator.DEFAULT;
+    private final RecordReader reader = new RecordReader();
+    private final ResponseText response = new ResponseText(allocator, HeadLimits.DEFAULT);
+    private final ByteBuf sent = Unpooled.buffer();
+    private final RequestRecords request = new RequestRecords(allocator, this::take);
+    private boolean over;
+
+    private void take(ByteBuf record) {
+        sent.writeBytes(record);
+        record.release();
+    }
+
+    /**
+     * The octets that ask an application.
+     *
+     * @param context in which its rules are evaluated
+     */
+    public byte[] request(FastCgiApp app, HttpHead head, byte[] body, SampleContext context) {
+        HttpMethod method = head.methodToken();
+        ByteBuf parameters = FastCgiRequest.parameters(app, head, context, allocator);
+        BodyKind kind = body.length == 0 ? BodyKind.NONE : BodyKind.LENGTH;
+        response.begin(method, false);
+        request.begin(new FastCgiRequest(parameters, method, false, kind, body.length, false));
+        boolean _ = request.pass(Unpooled.wrappedBuffer(body));
+        return bytes(sent);
+    }
+
+    /** Takes what came from the application. */
+    public void read(byte[] octets, int count) {
+        ByteBuf in = Unpooled.copiedBuffer(octets, 0, count);
+        Piece piece = reader.next(in, request.id());
+        while (piece != null && !over) {
+            switch (piece) {
+                case Piece.Output(ByteBuf data) -> response.take(data);
+                case Piece.Errors _ -> {}
+                case Piece.OutputEnd _, Piece.End _, Piece.Malformed _ -> over = true;
+            }
+            piece = over ? null : reader.next(in, request.id());
+        }
+    }
+
+    /** Whether nothing more is to come. */
+    public boolean isOver() {
+        return over;
+    }
+
+    /** The answer as far as it came, as a response of HTTP/1.1. */
+    public byte[] answer() {
+        ByteBuf text = response.next(true);
+        if (text == null) {
+            return new byte[0];
+        }
+        byte[] all = bytes(text);
+        text.release();
+        return all;
+    }
+
+    private static byte[] bytes(ByteBuf buffer) {
+        byte[] all = new byte[buffer.readableBytes()];
+        buffer.readBytes(all);
+        return all;
+    }
+
+    @Override
+    public void close() {
+        request.release();
+        response.release();
+    }
+}

@@ -1,0 +1,214 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.protocol.fastcgi.SharedConnection;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.LoopPools;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.Dialer;
+import io.aplomb.balancer.upstream.ServerHandler;
+import io.aplomb.base.Check;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The FastCGI connections of one loop that requests may share: each request gets a place on one
+ * that has room, or a new one.
+ */
+final class ApplicationPool {
+
+    private record Key(ServerRuntime server, @Nullable String sharing) {}
+
+    private final Loop loop;
+    private final Map<Key, List<Member>> members = new HashMap<>();
+
+    private ApplicationPool(Loop loop) {
+        this.loop = loop;
+    }
+
+    static ApplicationPool of(SessionContext session) {
+        return session.local(ApplicationPool.class, ApplicationPool::new);
+    }
+
+    /**
+     * Has the handler told when it can write, or that it cannot; never that it can during this
+     * call.
+     *
+     * @param sharing what of the connection depends on the request
+     * @return whether a connection that was there already serves it
+     */
+    boolean open(
+            ServerRuntime server,
+            @Nullable String sharing,
+            Stream stream,
+            Dialer dialer,
+            ServerHandler handler) {
+        Key key = new Key(server, sharing);
+        for (Member member : members.getOrDefault(key, List.of())) {
+            if (member.connection().hasRoom()) {
+                member.serve(handler);
+                return true;
+            }
+        }
+        Channel _ = dialer.open(server, stream, new Member(key, handler));
+        return false;
+    }
+
+    /** One connection, from its dialling on. */
+    private final class Member extends ServerHandler
+            implements SharedConnection.Owner, LoopPools.Multiplexed {
+        private final Key key;
+        private final FastCgiApp application;
+        private final Deadline deadline =
+                new Deadline() {
+                    @Override
+                    protected void expired(long nowMs) {
+                        close();
+                    }
+                };
+
+        /** For whom it was dialled, until that one is told. */
+        private @Nullable ServerHandler first;
+
+        private @Nullable ChannelHandlerContext context;
+        private @Nullable SharedConnection connection;
+
+        Member(Key key, ServerHandler first) {
+            this.key = key;
+            this.first = first;
+            this.application =
+                    Check.present(ServerLease.applicationOf(key.server()), "application");
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext ctx) {
+            context = ctx;
+        }
+
+        @Override
+        public void established() {
+            ChannelHandlerContext own = Check.present(context, "pipeline");
+            connection =
+                    new SharedConnection(
+                            own.channel(), Check.present(application.sharing(), "sharing"), this);
+            own.pipeline().addBefore(own.name(), null, connection);
+            loop.armIn(deadline, key.server().backendRuntime().config().timeouts().connectMs());
+            connection.begin();
+        }
+
+        @Override
+        public void ready() {
+            members.computeIfAbsent(key, _ -> new ArrayList<>()).add(this);
+            serve(Check.present(first, "first request"));
+            first = null;
+        }
+
+        @Override
+        public void idle() {
+            ServerRuntime server = key.server();
+            if (application.keepsConnections()
+                    && Check.present(context, "pipeline").channel().isActive()
+                    && !server.backendRuntime().isRetired()
+                    && server.admitIdle()) {
+                server.pools().multiplexed().add(this);
+                loop.armIn(deadline, server.config().poolPurgeDelayMs());
+            } else {
+                close();
+            }
+        }
+
+        @Override
+        public int loopIndex() {
+            return loop.index();
+        }
+
+        @Override
+        public void closeIfIdle() {
+            loop.execute(
+                    () -> {
+                        if (endIdleness()) {
+                            close();
+                        }
+                    });
+        }
+
+        /** Returns whether it was idle. */
+        private boolean endIdleness() {
+            boolean was = key.server().pools().multiplexed().remove(this);
+            if (was) {
+                key.server().idleConnections().decrement();
+            }
+            return was;
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            ServerHandler waiting = first;
+            first = null;
+            if (waiting != null) {
+                waiting.failed(cause);
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            loop.forget(deadline);
+            endIdleness();
+            List<Member> siblings = members.get(key);
+            if (siblings != null && siblings.remove(this) && siblings.isEmpty()) {
+                members.remove(key);
+            }
+            if (connection != null && first != null) {
+                failed(new IOException("no answer to FCGI_GET_VALUES"));
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event instanceof ChannelInputShutdownEvent) {
+                close();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            Faults.report(cause);
+            close();
+        }
+
+        private void serve(ServerHandler handler) {
+            loop.disarm(deadline);
+            endIdleness();
+            connection().open().pipeline().addLast(handler);
+            Channel socket = Check.present(context, "pipeline").channel();
+            loop.execute(
+                    () -> {
+                        if (socket.isActive()) {
+                            handler.established();
+                        } else {
+                            handler.failed(new IOException("closed by the application"));
+                        }
+                    });
+        }
+
+        private SharedConnection connection() {
+            return Check.present(connection, "connection");
+        }
+
+        private void close() {
+            ChannelFuture _ = Check.present(context, "pipeline").close();
+        }
+    }
+}

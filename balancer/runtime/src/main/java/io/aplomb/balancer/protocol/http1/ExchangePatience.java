@@ -1,0 +1,114 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.listener.Activity;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Loop;
+import org.jspecify.annotations.Nullable;
+
+/** Arms the two deadlines of an exchange: who has to act next, and within what time. */
+final class ExchangePatience {
+
+    private final Loop loop;
+    private final Stream stream;
+    private final ExchangeTimeouts timeouts;
+    private final RequestUpload upload;
+    private final ServerLease lease;
+    private final Deadline deadline;
+
+    /** Of the tunnel, once there is one. */
+    private @Nullable Activity activity;
+
+    private long bodyWaitEndsMs;
+
+    /**
+     * @param deadline of the server
+     */
+    ExchangePatience(
+            Loop loop,
+            Stream stream,
+            ExchangeTimeouts timeouts,
+            RequestUpload upload,
+            ServerLease lease,
+            Deadline deadline) {
+        this.loop = loop;
+        this.stream = stream;
+        this.timeouts = timeouts;
+        this.upload = upload;
+        this.lease = lease;
+        this.deadline = deadline;
+    }
+
+    /** After something happened on either side. */
+    void arm(ClientConnection client, ExchangeState state) {
+        if (upload.isTunnel()) {
+            armTunnel(client);
+            return;
+        }
+        ServerConnection server = lease.connection();
+        if (upload.isFinished() && client.isWritable()) {
+            client.disarm();
+        } else if (server == null || server.isWritable() || !client.isWritable()) {
+            client.arm(timeouts.clientMs());
+        } else {
+            client.disarm();
+        }
+        if (state == ExchangeState.FORWARDING && !client.isWritable()) {
+            loop.disarm(deadline);
+        } else {
+            loop.armIn(deadline, timeouts.serverMs());
+        }
+    }
+
+    /** A rule or an option waits so long for a body; with 0, as long as it keeps coming. */
+    void beginBodyWait(long timeMs) {
+        bodyWaitEndsMs = timeMs > 0 ? loop.nowMs() + timeMs : Long.MAX_VALUE;
+    }
+
+    void awaitRequestBody() {
+        awaitBody(timeouts.clientMs());
+    }
+
+    void awaitResponseBody() {
+        awaitBody(timeouts.serverMs());
+    }
+
+    private void awaitBody(long silenceMs) {
+        if (bodyWaitEndsMs == Long.MAX_VALUE
+                || (silenceMs > 0 && loop.nowMs() + silenceMs < bodyWaitEndsMs)) {
+            loop.armIn(deadline, silenceMs);
+        } else {
+            loop.arm(deadline, bodyWaitEndsMs);
+        }
+    }
+
+    /**
+     * The server's time is over during a transfer. {@code timeout tunnel} is told of the client.
+     */
+    ErrorKind transferTimeout(ClientConnection client) {
+        return upload.isTunnel() && timeouts.tunnelMs(0) > 0 && !client.inputEnded()
+                ? ErrorKind.CLIENT_TIMEOUT
+                : ErrorKind.SERVER_TIMEOUT;
+    }
+
+    private void armTunnel(ClientConnection client) {
+        ServerConnection server = lease.connection();
+        boolean serverDone = server == null || server.inputEnded();
+        boolean open = !serverDone && !client.inputEnded();
+        if (activity == null) {
+            activity = new Activity();
+        }
+        if (activity.renewsClient(stream, open && client.bufferedBytes() == 0)) {
+            client.arm(
+                    serverDone ? timeouts.clientFinMs() : timeouts.tunnelMs(timeouts.clientMs()));
+        }
+        if (activity.renewsServer(stream, open && client.isWritable())) {
+            loop.armIn(
+                    deadline,
+                    client.inputEnded()
+                            ? timeouts.serverFinMs()
+                            : timeouts.tunnelMs(timeouts.serverMs()));
+        }
+    }
+}

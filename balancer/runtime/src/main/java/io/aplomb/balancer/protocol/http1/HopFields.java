@@ -1,0 +1,138 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.Dialect;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.Framing;
+import io.aplomb.http.HttpHead;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The fields that are about one connection (RFC 9110 section 7.6.1), in each {@link Dialect}. */
+final class HopFields {
+    /** Fields a Connection field may not make a proxy remove: others depend on them. */
+    private static final Set<String> NOT_NOMINABLE =
+            Set.of(
+                    "close",
+                    "keep-alive",
+                    "upgrade",
+                    "te",
+                    "connection",
+                    "host",
+                    "content-length",
+                    "content-type",
+                    "transfer-encoding",
+                    "authorization",
+                    "cookie",
+                    "set-cookie",
+                    "cache-control");
+
+    private static final String TRAILERS = "trailers";
+    private static final byte[] CLOSE = "close".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] KEEP_ALIVE = "keep-alive".getBytes(StandardCharsets.US_ASCII);
+
+    private HopFields() {}
+
+    /** Before any rule sees a head. */
+    static void received(HttpHead head) {
+        if (hasMadeChunks(head)) {
+            head.remove(FieldName.TRANSFER_ENCODING);
+        }
+        if (head.isUpgrade() && head.isRequest() && Framing.ofRequest(head) != BodyKind.NONE) {
+            head.dropUpgrade();
+        }
+        if (head.dialect() == Dialect.RFC) {
+            dropNominated(head);
+        } else if (head.hasCloseOption() || head.hasKeepAliveOption()) {
+            dropPersistence(head);
+        }
+    }
+
+    /** After the rules; what becomes of the next connection is still to be said. */
+    static void sent(HttpHead head) {
+        if (head.dialect() == Dialect.RFC) {
+            head.remove(FieldName.CONNECTION);
+            head.remove(FieldName.KEEP_ALIVE);
+            head.remove(FieldName.PROXY_CONNECTION);
+        } else {
+            dropPersistence(head);
+        }
+        if (head.isRequest()) {
+            keepOnlyTrailers(head);
+        }
+    }
+
+    /** Puts back what {@link #received} has hidden from the rules, as the sender never said it. */
+    static void declareChunks(HttpHead head) {
+        if (hasMadeChunks(head)) {
+            Framing.restoreFields(head);
+        }
+    }
+
+    private static boolean hasMadeChunks(HttpHead head) {
+        return head.majorVersion() == 2 && head.isChunked();
+    }
+
+    /** The one word of TE that holds for all hops that keep trailers; gRPC asks for it. */
+    private static void keepOnlyTrailers(HttpHead head) {
+        for (int at = head.indexOf(FieldName.TE); at >= 0; at = head.indexOf(FieldName.TE, at)) {
+            if (options(head, at).contains(TRAILERS) && head.setValueAt(at, TRAILERS)) {
+                at++;
+            } else {
+                head.removeAt(at);
+            }
+        }
+    }
+
+    private static void dropPersistence(HttpHead head) {
+        for (int at = head.indexOf(FieldName.CONNECTION);
+                at >= 0;
+                at = head.indexOf(FieldName.CONNECTION, at)) {
+            boolean alone =
+                    head.valueEqualsIgnoreCase(at, KEEP_ALIVE)
+                            || head.valueEqualsIgnoreCase(at, CLOSE);
+            if (!alone && keepOtherOptions(head, at)) {
+                at++;
+            } else {
+                head.removeAt(at);
+            }
+        }
+    }
+
+    /** Whether there are any. */
+    private static boolean keepOtherOptions(HttpHead head, int at) {
+        List<String> all = options(head, at);
+        List<String> others =
+                all.stream()
+                        .filter(option -> !option.equalsIgnoreCase("close"))
+                        .filter(option -> !option.equalsIgnoreCase("keep-alive"))
+                        .toList();
+        return !others.isEmpty()
+                && (others.size() == all.size() || head.setValueAt(at, String.join(",", others)));
+    }
+
+    private static void dropNominated(HttpHead head) {
+        if (!head.hasOtherConnectionOption()) {
+            return;
+        }
+        List<String> names = new ArrayList<>();
+        for (int at = head.indexOf(FieldName.CONNECTION);
+                at >= 0;
+                at = head.indexOf(FieldName.CONNECTION, at + 1)) {
+            names.addAll(options(head, at));
+        }
+        for (String name : names) {
+            if (!NOT_NOMINABLE.contains(name.toLowerCase(Locale.ROOT)) && FieldName.isValid(name)) {
+                head.remove(FieldName.of(name));
+            }
+        }
+    }
+
+    private static List<String> options(HttpHead head, int at) {
+        return Arrays.stream(head.value(at).split(",")).map(String::strip).toList();
+    }
+}

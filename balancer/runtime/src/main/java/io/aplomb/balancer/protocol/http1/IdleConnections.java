@@ -1,0 +1,65 @@
+package io.aplomb.balancer.protocol.http1;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Idle connections by sharing key, first in, first out. Changed by one loop; others may ask {@link
+ * #has} and {@link #size} for a hint.
+ */
+final class IdleConnections {
+
+    private final Deque<ServerConnection> keyless = new ArrayDeque<>();
+
+    /** None is empty. */
+    private final Map<String, Deque<ServerConnection>> byKey = new ConcurrentHashMap<>();
+
+    private int size;
+
+    int size() {
+        return size;
+    }
+
+    boolean has(@Nullable String key) {
+        return key == null ? !keyless.isEmpty() : byKey.containsKey(key);
+    }
+
+    void add(ServerConnection connection) {
+        String key = connection.sharingKey();
+        (key == null ? keyless : byKey.computeIfAbsent(key, _ -> new ArrayDeque<>(1)))
+                .addLast(connection);
+        size++;
+    }
+
+    @Nullable ServerConnection oldest(@Nullable String key) {
+        Deque<ServerConnection> alike = with(key);
+        return alike == null ? null : alike.peekFirst();
+    }
+
+    void remove(ServerConnection connection) {
+        String key = connection.sharingKey();
+        Deque<ServerConnection> alike = with(key);
+        if (alike != null && alike.remove(connection)) {
+            size--;
+            if (key != null && alike.isEmpty()) {
+                byKey.remove(key);
+            }
+        }
+    }
+
+    /** At most so many, of whatever keys. */
+    List<ServerConnection> some(int count) {
+        return Stream.concat(keyless.stream(), byKey.values().stream().flatMap(Deque::stream))
+                .limit(count)
+                .toList();
+    }
+
+    private @Nullable Deque<ServerConnection> with(@Nullable String key) {
+        return key == null ? keyless : byKey.get(key);
+    }
+}

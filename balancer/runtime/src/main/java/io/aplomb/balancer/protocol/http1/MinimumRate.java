@@ -1,0 +1,113 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.model.HttpAction;
+import io.aplomb.balancer.transport.Connections;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.resilience.RateCredit;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code http-request set-min-rate}: stands before a {@link ClientConnection} from the first
+ * request that asks for it, and counts what passes. Only time in which the client is waited for is
+ * held against it. On the connection's loop.
+ */
+final class MinimumRate extends ChannelDuplexHandler {
+    /** Each look charges this much, however late it is: a busy proxy blames no client. */
+    private static final int TICK_MS = 250;
+
+    /** Without this bound the kernel takes megabytes, and hides for minutes how fast they leave. */
+    private static final long UNSENT_BYTES = 32 << 10;
+
+    private final Loop loop;
+    private final ClientConnection client;
+    private final Deadline tick =
+            new Deadline() {
+                @Override
+                protected void expired(long nowMs) {
+                    look();
+                }
+            };
+    private @Nullable RateCredit upload;
+    private @Nullable RateCredit download;
+    private int pendingWrites;
+
+    MinimumRate(Loop loop, ClientConnection client) {
+        this.loop = loop;
+        this.client = client;
+    }
+
+    /** Sets the rate of the present request, null for none. */
+    void require(HttpAction.@Nullable SetMinRate rate) {
+        upload = credit(rate);
+        // Asking for more does not buy time for what was not taken yet.
+        if (pendingWrites == 0 || download == null || rate == null) {
+            download = credit(rate);
+        }
+        if (!tick.isArmed()) {
+            loop.armIn(tick, TICK_MS);
+        }
+    }
+
+    private static @Nullable RateCredit credit(HttpAction.@Nullable SetMinRate rate) {
+        return rate == null ? null : new RateCredit(rate.bytesPerSecond(), rate.graceMs());
+    }
+
+    private void look() {
+        if (upload == null || download == null) {
+            return;
+        }
+        if (pendingWrites > 0 && !download.spend(TICK_MS)) {
+            client.readsTooSlowly();
+            return;
+        }
+        if (pendingWrites > 0 || client.number() >= 0) {
+            loop.armIn(tick, TICK_MS);
+        }
+        if (client.owesBody() && !upload.spend(TICK_MS)) {
+            client.sendsTooSlowly();
+        }
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        Channel socket = Connections.socketOf(ctx.channel());
+        if (socket instanceof EpollSocketChannel && socket.isOpen()) {
+            socket.config().setOption(EpollChannelOption.TCP_NOTSENT_LOWAT, UNSENT_BYTES);
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        loop.forget(tick);
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (upload != null && message instanceof ByteBuf bytes) {
+            upload.transferred(bytes.readableBytes());
+        }
+        ctx.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        int bytes = message instanceof ByteBuf buffer ? buffer.readableBytes() : 0;
+        pendingWrites++;
+        ctx.write(message, promise.unvoid()).addListener(_ -> written(bytes));
+    }
+
+    private void written(int bytes) {
+        pendingWrites--;
+        if (download != null) {
+            download.transferred(bytes);
+        }
+    }
+}

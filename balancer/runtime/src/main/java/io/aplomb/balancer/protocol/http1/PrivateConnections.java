@@ -1,0 +1,74 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.state.ServerRuntime;
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The idle server connections that only one client may use. */
+final class PrivateConnections {
+    /** Without {@code max-session-srv-conns}. */
+    private static final int USUAL_CONNECTIONS = 5;
+
+    private static final AttributeKey<PrivateConnections> OF_CARRIER =
+            AttributeKey.valueOf(PrivateConnections.class, "carrier");
+
+    private final List<ServerConnection> idle = new ArrayList<>();
+    private boolean closed;
+    private long owner = -1;
+
+    /** Those that all streams of a client's HTTP/2 connection share. */
+    static PrivateConnections of(Channel carrier) {
+        PrivateConnections known = carrier.attr(OF_CARRIER).get();
+        if (known != null) {
+            return known;
+        }
+        PrivateConnections made = new PrivateConnections();
+        carrier.attr(OF_CARRIER).set(made);
+        carrier.closeFuture().addListener(_ -> made.close());
+        return made;
+    }
+
+    /**
+     * A sharing key that no other client has: it holds the number of the first request that asked.
+     */
+    String ownKey(@Nullable String key, long requestNumber) {
+        if (owner < 0) {
+            owner = requestNumber;
+        }
+        return owner + "|" + key;
+    }
+
+    /** Takes the one to that server, or null. */
+    @Nullable ServerConnection take(ServerRuntime server, @Nullable String key) {
+        for (int i = 0; i < idle.size(); i++) {
+            ServerConnection own = idle.get(i);
+            if (own.server() != server) {
+                own.followReload();
+            }
+            if (own.isUsable() && own.server() == server && Objects.equals(own.sharingKey(), key)) {
+                return idle.remove(i);
+            }
+        }
+        return null;
+    }
+
+    /** Closes it where there are enough. */
+    void keep(ServerConnection connection, @Nullable Integer limit) {
+        idle.removeIf(ended -> !ended.isUsable());
+        idle.add(connection);
+        if (closed || idle.size() > (limit == null ? USUAL_CONNECTIONS : limit)) {
+            idle.removeLast().close();
+        }
+    }
+
+    /** The client is gone. */
+    void close() {
+        closed = true;
+        idle.forEach(ServerConnection::close);
+        idle.clear();
+    }
+}

@@ -1,0 +1,238 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.listener.SessionServices;
+import io.aplomb.balancer.listener.SessionView;
+import io.aplomb.balancer.model.BackendPart.HttpReuse;
+import io.aplomb.balancer.model.FastCgiApp;
+import io.aplomb.balancer.protocol.fastcgi.FastCgiHandler;
+import io.aplomb.balancer.protocol.fastcgi.FastCgiRequest;
+import io.aplomb.balancer.protocol.http2.ServerStreams;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Connections;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.Dialer;
+import org.jspecify.annotations.Nullable;
+
+/** The server connection an exchange has for its request: taken idle or dialled, and given back. */
+final class ServerLease {
+
+    private final Exchange exchange;
+    private final SessionContext session;
+    private final Loop loop;
+
+    private final Stream stream;
+    private @Nullable ServerConnection connection;
+    private boolean reused;
+
+    /** The next one may not be an idle one: one was dead already. */
+    private boolean afresh;
+
+    /** Rises whenever it lets go, so that a takeover can tell that it comes too late. */
+    private int epoch;
+
+    ServerLease(Exchange exchange, SessionContext session, Stream stream) {
+        this.exchange = exchange;
+        this.session = session;
+        this.loop = session.loop();
+
+        this.stream = stream;
+    }
+
+    /** The connection, null when there is none. */
+    @Nullable ServerConnection connection() {
+        return connection;
+    }
+
+    /** What is shown of the connection. */
+    SessionView.Side view(long leftMs) {
+        return connection == null ? SessionView.Side.none(leftMs) : connection.view(stream, leftMs);
+    }
+
+    /** Whether the connection carried other requests before. */
+    boolean isReused() {
+        return reused;
+    }
+
+    /** Whether the server is known to have done nothing with the request. */
+    boolean isUnprocessed() {
+        return connection != null && connection.isUnprocessed();
+    }
+
+    /**
+     * Whether the server may have been closing it when the request came; not where it has only
+     * reset a stream.
+     */
+    boolean mayBeStale() {
+        boolean reset =
+                connection != null
+                        && connection.isStream()
+                        && connection.channel().parent().isActive();
+        return reused && (!reset || isUnprocessed());
+    }
+
+    /** The next connection has to be a new one. */
+    void dialAfresh() {
+        afresh = true;
+    }
+
+    void begin() {
+        afresh = false;
+        reused = false;
+    }
+
+    /**
+     * Takes an idle connection that the reuse mode allows, or dials. The exchange is told, possibly
+     * at once.
+     */
+    void acquire(ServerRuntime target, ClientConnection client, boolean firstOnConnection) {
+        FastCgiApp application = applicationOf(target);
+        if (application != null
+                && !FastCgiRequest.isPossible(application, stream.requestBuffer())) {
+            exchange.answer(ErrorKind.NO_SCRIPT);
+            return;
+        }
+        ServerPool pool = ServerPool.of(target, loop);
+        String key = Dialer.sharingKey(target, stream);
+        reused = false;
+        ReuseOrder order = ReuseOrder.of(target.backendRuntime().part(), firstOnConnection);
+        if (afresh) {
+            afresh = false;
+            dial(pool, key, order, client);
+            // Even on a shared connection, a request is not dialled again twice.
+            reused = false;
+            return;
+        }
+        ServerConnection idle = client.privateConnections().take(target, key);
+        if (idle == null) {
+            idle = pool.take(key, order);
+        }
+        if (idle != null) {
+            reuse(idle);
+        } else {
+            takeOverOrDial(pool, key, order, client);
+        }
+    }
+
+    private void takeOverOrDial(
+            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
+        ServerPool donor = loop.sockets().sharesIdle() ? pool.donor(key, order) : null;
+        if (donor == null) {
+            dial(pool, key, order, client);
+            return;
+        }
+        int askedIn = epoch;
+        pool.takeOver(
+                donor,
+                key,
+                order,
+                given -> {
+                    if (askedIn != epoch) {
+                        if (given != null) {
+                            given.enterPool();
+                        }
+                    } else if (given == null) {
+                        dial(pool, key, order, client);
+                    } else {
+                        reuse(given);
+                    }
+                });
+    }
+
+    private void reuse(ServerConnection idle) {
+        reused = true;
+        connection = idle;
+        idle.borrow(exchange);
+        idle.server().count(loop.index(), Counter.REUSES);
+        exchange.serverEstablished();
+    }
+
+    private void dial(
+            ServerPool pool, @Nullable String key, ReuseOrder order, ClientConnection client) {
+        ServerRuntime target = pool.server();
+        HttpReuse reuse = target.backendRuntime().part().httpReuse();
+        pool.makeRoom();
+        ServerConnection fresh = new ServerConnection(pool, key, exchange);
+        if (reuse == HttpReuse.NEVER || target.config().isNobody()) {
+            fresh.makePrivate();
+        }
+        FastCgiApp application = applicationOf(target);
+        if (application != null) {
+            fresh.speakThrough(interpreter(application));
+        }
+        connection = fresh;
+        if (application != null && application.sharing() != null) {
+            String sharing =
+                    reuse == HttpReuse.NEVER
+                            ? client.privateConnections()
+                                    .ownKey(key, stream.figures().requestCounter())
+                            : key;
+            reused =
+                    ApplicationPool.of(session)
+                            .open(target, sharing, stream, session.dialer(), fresh);
+        } else if (ServerStreams.mayServe(target, stream)) {
+            boolean exclusive = reuse == HttpReuse.NEVER || reuse == HttpReuse.SAFE;
+            var claim =
+                    new ServerStreams.Claim(
+                            key,
+                            exclusive ? Connections.socketOf(client.channel()) : null,
+                            order != ReuseOrder.NONE);
+            reused = ServerStreams.of(session).open(target, claim, stream, session, fresh);
+        } else {
+            session.dialer().open(target, stream, fresh);
+        }
+        target.count(loop.index(), reused ? Counter.REUSES : Counter.CONNECTS);
+    }
+
+    /** The application a server runs, null where it is one that speaks HTTP. */
+    static @Nullable FastCgiApp applicationOf(ServerRuntime server) {
+        return server.config().speaksFastCgi() ? server.backendRuntime().part().fastCgi() : null;
+    }
+
+    private FastCgiHandler interpreter(FastCgiApp application) {
+        SessionServices services = session.services();
+        return new FastCgiHandler(
+                session.headLimits(), line -> services.applicationError(application, line));
+    }
+
+    /** The dial failed; the connection is gone. */
+    void forget() {
+        connection = null;
+    }
+
+    void close() {
+        epoch++;
+        ServerConnection closing = connection;
+        connection = null;
+        if (closing != null) {
+            stream.leftServer(closing.server(), closing.isStream());
+            closing.close();
+        }
+    }
+
+    /** The exchange is through with it: keeps it for another request if it can carry one. */
+    void giveBack(ClientConnection client) {
+        ServerConnection used = connection;
+        if (used == null) {
+            return;
+        }
+        int maxReuse = used.server().config().maxReuse();
+        boolean exhausted = maxReuse >= 0 && used.requests() > maxReuse;
+        if (!used.isUsable() || used.hasUnsent() || exhausted) {
+            close();
+            return;
+        }
+        connection = null;
+        used.giveBack();
+        stream.leftServer(used.server(), true);
+        if (used.isPrivate()) {
+            client.privateConnections()
+                    .keep(used, stream.frontendConfig().http().maxPrivateConnections());
+        } else {
+            used.enterPool();
+        }
+    }
+}

@@ -1,0 +1,216 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.state.LoopPools;
+import io.aplomb.balancer.state.PoolFigures;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Loop;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One loop's connections to one server (manual 4.2 "http-reuse", 5.2 "pool-max-conn",
+ * "pool-low-conn", "pool-purge-delay").
+ *
+ * <p>Only its loop changes it, so there is no lock. A loop that lacks a connection looks into the
+ * pools of the others, which gives a hint, and sends one of them a task to hand a connection over.
+ */
+public final class ServerPool implements PoolFigures {
+
+    /** A loop that lacks connections more often is better off with more of its own. */
+    private static final int MAX_TAKEOVERS_PER_PERIOD = 200;
+
+    private static final long TAKEOVER_PERIOD_MS = 1_000;
+
+    private final ServerRuntime server;
+    private final Loop loop;
+    private final IdleConnections unproven = new IdleConnections();
+    private final IdleConnections proven = new IdleConnections();
+    private final ConnectionNeed need = new ConnectionNeed();
+    private final Deadline purge =
+            new Deadline() {
+                @Override
+                protected void expired(long nowMs) {
+                    close(need.purge(idle()));
+                    armPurge();
+                }
+            };
+
+    private long takeoverPeriod;
+    private int takeovers;
+
+    private ServerPool(ServerRuntime server, Loop loop) {
+        this.server = server;
+        this.loop = loop;
+    }
+
+    /** On that loop. */
+    static ServerPool of(ServerRuntime server, Loop loop) {
+        if (server.pools().of(loop.index()) instanceof ServerPool known) {
+            return known;
+        }
+        ServerPool made = new ServerPool(server, loop);
+        server.pools().enter(loop.index(), made);
+        return made;
+    }
+
+    /** Has all loops close their idle connections to a server. Any thread. */
+    public static void closeIdle(ServerRuntime server) {
+        server.pools().multiplexed().forEach(LoopPools.Multiplexed::closeIfIdle);
+        for (int index = 0; index < server.pools().loops(); index++) {
+            if (server.pools().of(index) instanceof ServerPool pool) {
+                pool.loop.execute(
+                        () -> {
+                            pool.close(pool.idle());
+                            pool.loop.forget(pool.purge);
+                        });
+            }
+        }
+    }
+
+    ServerRuntime server() {
+        return server;
+    }
+
+    Loop loop() {
+        return loop;
+    }
+
+    /** A connection is dialled, or no longer idle. */
+    void useBegins() {
+        need.taken();
+        server.usedConnections().increment();
+    }
+
+    void useEnds() {
+        need.released();
+        server.usedConnections().decrement();
+    }
+
+    /** Takes an idle connection out; null when none fits. */
+    @Nullable ServerConnection take(@Nullable String key, ReuseOrder order) {
+        IdleConnections source = source(key, order);
+        ServerConnection taken = source == null ? null : source.oldest(key);
+        if (taken != null) {
+            taken.leavePool();
+        }
+        return taken;
+    }
+
+    /** Any thread. */
+    private @Nullable IdleConnections source(@Nullable String key, ReuseOrder order) {
+        return switch (order) {
+            case NONE -> null;
+            case PROVEN_ONLY -> proven.has(key) ? proven : null;
+            case PROVEN_FIRST -> proven.has(key) ? proven : unproven.has(key) ? unproven : null;
+            case UNPROVEN_FIRST -> unproven.has(key) ? unproven : proven.has(key) ? proven : null;
+        };
+    }
+
+    /** The pool of another loop that seems to have a connection to take over; null for none. */
+    @Nullable ServerPool donor(@Nullable String key, ReuseOrder order) {
+        if (order == ReuseOrder.NONE
+                || server.idleConnections().current()
+                        < Math.max(1, server.config().poolLowConn())) {
+            return null;
+        }
+        LoopPools all = server.pools();
+        for (int step = 1; step < all.loops(); step++) {
+            if (all.of((loop.index() + step) % all.loops()) instanceof ServerPool other
+                    && other.source(key, order) != null) {
+                return countTakeover() ? other : null;
+            }
+        }
+        return null;
+    }
+
+    private boolean countTakeover() {
+        long period = loop.nowMs() / TAKEOVER_PERIOD_MS;
+        takeovers = period == takeoverPeriod ? takeovers + 1 : 1;
+        takeoverPeriod = period;
+        return takeovers <= MAX_TAKEOVERS_PER_PERIOD;
+    }
+
+    /**
+     * Moves an idle connection from another loop to this one.
+     *
+     * @param then gets it on this loop, later; or null, when it has been taken or closed meanwhile
+     */
+    void takeOver(
+            ServerPool donor,
+            @Nullable String key,
+            ReuseOrder order,
+            Consumer<@Nullable ServerConnection> then) {
+        donor.loop.execute(
+                () -> {
+                    ServerConnection given = donor.take(key, order);
+                    if (given == null) {
+                        loop.execute(() -> then.accept(null));
+                    } else {
+                        given.moveTo(this, then);
+                    }
+                });
+    }
+
+    /** Keeps a connection that is not in use; false when there are enough. */
+    boolean offer(ServerConnection connection) {
+
+        boolean firstOfItsWorth = (connection.isProven() ? proven() : idle()) == 0;
+        boolean wanted = firstOfItsWorth || need.surplus(idle()) < server.config().poolLowConn();
+        if (!wanted || !loop.sockets().allowsIdle() || !server.admitIdle()) {
+            return false;
+        }
+        kindOf(connection).add(connection);
+        armPurge();
+        return true;
+    }
+
+    /** One that was kept is taken or closed. */
+    void remove(ServerConnection connection) {
+        kindOf(connection).remove(connection);
+        server.idleConnections().decrement();
+    }
+
+    /** A new connection is about to be made: when descriptors are short, an idle one goes. */
+    void makeRoom() {
+        if (loop.sockets().isShort()) {
+            close(1);
+        }
+    }
+
+    private IdleConnections kindOf(ServerConnection connection) {
+        return connection.isProven() ? proven : unproven;
+    }
+
+    private void close(int count) {
+        int ofProven = Math.max(0, count - unproven.size());
+        unproven.some(count).forEach(ServerConnection::close);
+        proven.some(ofProven).forEach(ServerConnection::close);
+    }
+
+    private void armPurge() {
+        if (!purge.isArmed() && idle() > 0) {
+            loop.armIn(purge, server.config().poolPurgeDelayMs());
+        }
+    }
+
+    @Override
+    public int idle() {
+        return unproven.size() + proven.size();
+    }
+
+    @Override
+    public int proven() {
+        return proven.size();
+    }
+
+    @Override
+    public int peak() {
+        return need.peak();
+    }
+
+    @Override
+    public int needed() {
+        return need.estimate();
+    }
+}

@@ -1,0 +1,107 @@
+package io.aplomb.balancer.protocol.http1;
+
+import io.aplomb.balancer.protocol.http2.BadRequest;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.reply.Replies;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.http.Dialect;
+import io.aplomb.http.Violation;
+import org.jspecify.annotations.Nullable;
+
+/** Ends what came of a request whose head never became whole. */
+final class UnfinishedRequest {
+
+    private final Exchange exchange;
+    private final Stream stream;
+
+    UnfinishedRequest(Exchange exchange) {
+        this.exchange = exchange;
+        this.stream = exchange.stream();
+    }
+
+    /** It is none of HTTP. */
+    void malformed(@Nullable Violation violation) {
+        refused(violation == null ? 400 : MessageHeads.refusal(violation, stream));
+    }
+
+    /** It gets this status; a stream of HTTP/2 is reset instead (RFC 9113 section 8.1.1). */
+    void refused(int status) {
+        refused(status, stream.client().httpMajorVersion() == 2);
+    }
+
+    /** A stream of HTTP/2 has passed none of it on. */
+    void withheld(BadRequest how) {
+        switch (how) {
+            case RESET -> refused(400, true);
+            case ANSWER -> refused(400, false);
+            case ABORTED -> {
+                stream.figures().heard();
+                stream.countFrontend(Counter.REQUESTS);
+                ErrorKind.REQUEST_ABORTED.record(stream);
+                exchange.finishLog();
+            }
+        }
+    }
+
+    private void refused(int status, boolean byReset) {
+        if (stream.requestHead() == null) {
+            stream.countFrontend(Counter.REQUESTS);
+        }
+        countInput();
+        stream.tables().requestArrived();
+        ErrorKind.BAD_REQUEST.record(stream);
+        if (byReset) {
+            stream.figures().status(0);
+            exchange.finishLog();
+            exchange.client().resetMalformed();
+            return;
+        }
+        exchange.reply(Replies.beforeRequest(status, stream));
+    }
+
+    /** The rest did not come in time. */
+    void timedOut(boolean insideHead) {
+        if (!insideHead && stream.frontendConfig().http().ignoreProbes()) {
+            exchange.client().abort();
+            return;
+        }
+        stream.countFrontend(Counter.REQUESTS);
+        countInput();
+        exchange.reply(ErrorKind.REQUEST_TIMEOUT.answer(stream, false));
+    }
+
+    /** The client has finished sending, and may still read why it gets nothing. */
+    void ended() {
+        if (exchange.client().bufferedBytes() == 0
+                && stream.frontendConfig().http().ignoreProbes()) {
+            exchange.client().abort();
+            return;
+        }
+        stream.countFrontend(Counter.REQUESTS);
+        countInput();
+        exchange.reply(ErrorKind.REQUEST_ABORTED.answer(stream, false));
+    }
+
+    /** The client went away. */
+    void aborted() {
+        if (!stream.frontendConfig().http().ignoreProbes()) {
+            countInput();
+            ErrorKind.REQUEST_ABORTED.record(stream);
+            stream.countFrontend(Counter.REQUESTS);
+            stream.figures().status(ErrorKind.REQUEST_ABORTED.status());
+
+            exchange.finishLog();
+        }
+    }
+
+    /** HAProxy counts no bytes before a head is whole. */
+    private void countInput() {
+        int bytes = exchange.client().bufferedBytes();
+        if (stream.requestBuffer().dialect() != Dialect.HAPROXY) {
+            stream.figures().addFromClient(bytes);
+        } else if (bytes > 0) {
+            stream.figures().heard();
+        }
+    }
+}

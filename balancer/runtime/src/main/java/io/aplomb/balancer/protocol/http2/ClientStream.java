@@ -1,0 +1,201 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.balancer.listener.EndOfOutput;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.Framing;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpScheme;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.util.ReferenceCountUtil;
+
+/** A stream that a client has opened: its handler reads the request and writes the response. */
+final class ClientStream extends FramedStream {
+
+    private final ClientStreams connection;
+    private HttpMethod method = HttpMethod.OTHER;
+    private boolean rejected;
+    private boolean schemeHttp;
+    private boolean bodySkipped;
+
+    /** The request has no form in HTTP/1.1: its handler gets none of its bytes. */
+    private boolean unfit;
+
+    /** The handler is through with it, and would take further input for another request. */
+    private boolean done;
+
+    /** Its head was no stream error. */
+    private boolean accepted;
+
+    /** The channel is open only to bound the wait for the client's END_STREAM. */
+    private boolean closesChannel;
+
+    ClientStream(ClientStreams connection, StreamChannel channel) {
+        super(connection, channel);
+        this.connection = connection;
+    }
+
+    void rejectOnClose() {
+        rejected = true;
+    }
+
+    /** Without an authority the request's text does not tell. */
+    boolean isSchemeHttp() {
+        return schemeHttp;
+    }
+
+    // ---- the request
+
+    @Override
+    void onHeaders(FieldBlock fields, boolean end) throws Http2Exception {
+        super.onHeaders(fields, end);
+        accepted = true;
+        if (unfit && !isClosed()) {
+            channel()
+                    .pipeline()
+                    .fireUserEventTriggered(BadRequest.ANSWER)
+                    .fireChannelReadComplete();
+        }
+    }
+
+    @Override
+    boolean readHead(FieldBlock fields, boolean end) {
+        if (!RequestText.isWellFormed(fields)) {
+            return false;
+        }
+        method = RequestText.method(fields);
+        schemeHttp = HttpScheme.HTTP.name().equals(fields.get(FieldBlock.Pseudo.SCHEME));
+        unfit = !RequestText.fitsRequestLine(fields);
+        if (!unfit) {
+            RequestText.write(fields, incoming().buffer(fields.textBytes()));
+        }
+        incoming().beginBody(RequestText.body(fields, end), fields.contentLength());
+        return true;
+    }
+
+    @Override
+    boolean mayDeliver() {
+        return !done && !unfit && (!connection.isClosing() || isDraining());
+    }
+
+    /**
+     * Whether both messages are whole, and the handler still passes the request on to a server that
+     * has answered early. That needs no connection to the client.
+     */
+    boolean isDraining() {
+        return !done && isEndSent() && incoming().isEnded();
+    }
+
+    // ---- the response
+
+    @Override
+    boolean send(Object message) {
+        if (message instanceof ByteBuf bytes) {
+            return sendHeads(bytes) && sendBody(bytes);
+        }
+        switch ((EndOfOutput) message) {
+            case INSTANCE -> sendEnd();
+            case MALFORMED -> super.fail(Http2Error.PROTOCOL_ERROR);
+            case REUSABLE -> release();
+        }
+        return true;
+    }
+
+    void skipBody() {
+        bodySkipped = true;
+    }
+
+    @Override
+    boolean holdsEnd() {
+        FramedStream source = source();
+        return source == null
+                ? bodySkipped
+                : source.isEndDue() || (bodySkipped && !relaysHeadOnly());
+    }
+
+    /** Each head is written whole. False if they have to wait. */
+    private boolean sendHeads(ByteBuf bytes) {
+        while (!isHeadSent() && !isClosed() && bytes.isReadable()) {
+            if (!connection.isWritable()) {
+                connection.enqueue(this);
+                return false;
+            }
+            HttpHead head = connection.parseResponse(bytes);
+            if (head == null) {
+                reset(Http2Error.INTERNAL_ERROR);
+                return true;
+            }
+            connection.encoder().response(head);
+            BodyKind kind = Framing.ofResponse(head, method);
+            if (head.status() < 200 && kind != BodyKind.TUNNEL) {
+                connection.writer().headers(id(), connection.encoder(), false);
+            } else {
+                // gRPC tells errors by a head that ends its stream.
+                boolean empty =
+                        relaysHeadOnly() && bytes.readableBytes() == IncomingText.LAST_CHUNK_BYTES;
+                sendHead(empty ? BodyKind.NONE : kind, head.contentLength());
+            }
+        }
+        return true;
+    }
+
+    // ---- the end
+
+    /** The handler has written {@link EndOfOutput#REUSABLE}, which may wait behind the response. */
+    void handlerDone() {
+        done = true;
+    }
+
+    /** The whole response is sent: the channel is free, unless the client has not finished. */
+    private void release() {
+        sendEnd();
+        ReferenceCountUtil.release(incoming().take());
+        if (isClosed()) {
+            connection.keepChannelOf(this);
+        } else if (!isEndSent() || !incoming().lacksOnlyEnd()) {
+            channel().abort();
+        } else {
+            closesChannel = true;
+        }
+    }
+
+    @Override
+    void close() {
+        super.close();
+        if (closesChannel) {
+            channel().abort();
+        }
+    }
+
+    /** A request that its handler has not seen is logged and counted all the same. */
+    @Override
+    void fail(Http2Error error) {
+        if (error == Http2Error.PROTOCOL_ERROR && !accepted) {
+            channel().pipeline().fireUserEventTriggered(BadRequest.RESET);
+        }
+        super.fail(error);
+    }
+
+    @Override
+    void onAborted() {
+        if (accepted && !done) {
+            channel().pipeline().fireUserEventTriggered(BadRequest.ABORTED);
+        }
+        channel().abort();
+    }
+
+    @Override
+    void onAbandoned() {
+        if (rejected) {
+            reset(Http2Error.ENHANCE_YOUR_CALM);
+            connection.fail(Http2Error.ENHANCE_YOUR_CALM);
+        } else if (isEndSent()) {
+            // RFC 9113 section 8.1: the response is whole and the rest of the request not wanted.
+            reset(Http2Error.NO_ERROR);
+        } else {
+            reset(isHeadSent() ? Http2Error.INTERNAL_ERROR : Http2Error.CANCEL);
+        }
+    }
+}

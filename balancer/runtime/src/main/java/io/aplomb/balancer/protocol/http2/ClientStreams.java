@@ -1,0 +1,471 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.LiveSession;
+import io.aplomb.balancer.listener.LiveSessions;
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.listener.SessionView;
+import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.balancer.model.Timeouts;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.Termination;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.Counters;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.http.Compliance;
+import io.aplomb.http.HeadLimits;
+import io.aplomb.http.HeadParser;
+import io.aplomb.http.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Settings;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's HTTP/2 connection: has each of its streams served as an exchange of HTTP/1.1, and ends
+ * when there is none for too long. A channel whose exchange went well serves a later stream, with
+ * its handler and all that this has allocated; the handler closes it when none comes.
+ */
+public final class ClientStreams extends Multiplexer implements LiveSession, Entrance.Door {
+
+    /**
+     * For the client to close after GOAWAY: what it sent to a closed socket would cut its last
+     * response.
+     */
+    private static final long LINGER_MS = 1_000;
+
+    private final Loop loop;
+    private final Counters counters;
+    private final BiFunction<Entrance, Stream, ChannelHandler> exchanges;
+
+    private final HttpHead responseHead;
+    private final HeadParser responseParser;
+    private final FloodGuard floods;
+    private final List<StreamChannel> channels = new ArrayList<>();
+    private final Deque<StreamChannel> spare = new ArrayDeque<>();
+    private final Deadline idle =
+            new Deadline() {
+                @Override
+                protected void expired(long nowMs) {
+                    timeIsOver();
+                }
+            };
+
+    private Stream session;
+
+    /** Where the connection came in; its place there is given back at the end. */
+    private Entrance entrance;
+
+    /** The same for streams, who take no place of their own. */
+    private Entrance inside;
+
+    /** Streams that may still be opened: {@code tune.h2.fe.max-total-streams}. */
+    private int streamsLeft;
+
+    /** The last stream that was taken under an earlier configuration. */
+    private int lastOutdatedId;
+
+    /** The last stream that is served, as GOAWAY has told it. */
+    private int lastAllowedId = Integer.MAX_VALUE;
+
+    private int highestResetId;
+    private boolean greeted;
+    private boolean warned;
+    private boolean leaving;
+    private boolean clientLeaves;
+    private boolean disconnected;
+
+    private ClientStreams(
+            Entrance entrance,
+            Stream session,
+            BiFunction<Entrance, Stream, ChannelHandler> exchanges) {
+        SessionContext context = entrance.session();
+        GlobalSettings.Http2 tuning = context.proxies().config().global().tuning().http2();
+        super(tuning, tuning.frontend(), context.headLimits(), context.loop()::flushSoon);
+        this.exchanges = exchanges;
+        this.entrance = entrance;
+        this.inside = new Entrance(entrance.session(), entrance.listener(), this);
+        this.session = session;
+        this.counters = entrance.frontend().counters();
+        this.loop = context.loop();
+
+        this.floods = new FloodGuard(loop.nowMs());
+        this.streamsLeft =
+                tuning.maxTotalStreams() > 0 ? tuning.maxTotalStreams() : Integer.MAX_VALUE;
+        // Rules may have made a head larger than any that is accepted from outside.
+        HeadLimits written = new HeadLimits(HeadLimits.LARGEST_HEAD_BYTES, 0, Short.MAX_VALUE);
+        this.responseHead = new HttpHead(written);
+        this.responseParser = HeadParser.ofResponses(written, Compliance.RELAXED);
+        reader().expectPreface();
+    }
+
+    /**
+     * Takes a connection over: see {@link io.aplomb.balancer.protocol.http1.Multiplexing}.
+     *
+     * @param exchanges makes what serves streams one after the other, from its entrance and the
+     *     connection's facts
+     */
+    public static void takeOver(
+            ChannelHandlerContext former,
+            Entrance entrance,
+            Stream session,
+            @Nullable ByteBuf read,
+            BiFunction<Entrance, Stream, ChannelHandler> exchanges) {
+        session.client().httpMajorVersion(2);
+        ClientStreams streams = new ClientStreams(entrance, session, exchanges);
+        former.pipeline().replace(former.handler(), null, streams);
+        former.channel().config().setAutoRead(true);
+        if (read != null) {
+            streams.channelRead(streams.context(), read);
+        }
+    }
+
+    // ---- frames
+
+    @Override
+    void onPreface() {
+        session.figures().heard();
+        writer().settings(settings());
+    }
+
+    @Override
+    void onSettings(Http2Settings settings, boolean first) throws Http2Exception {
+        greeted = true;
+        super.onSettings(settings, first);
+    }
+
+    @Override
+    void onUnknownHeaders(int id, FieldBlock fields, boolean end) throws Http2Exception {
+        if (id % 2 == 0) {
+            throw new Http2Exception(Http2Error.PROTOCOL_ERROR, "an even stream");
+        }
+        if (id <= lastStreamId()) {
+            // Trailers may have been under way when we reset their stream.
+            if (id > highestResetId) {
+                throw new Http2Exception(Http2Error.STREAM_CLOSED);
+            }
+            return;
+        }
+        takeNewestConfiguration();
+        lastStreamId(id);
+        if (id > lastAllowedId || isFull()) {
+            blame();
+            sendReset(id, Http2Error.REFUSED_STREAM);
+            return;
+        }
+        progress();
+        loop.disarm(idle);
+        StreamChannel channel = spare.isEmpty() ? newChannel() : spare.pop();
+        ClientStream stream = new ClientStream(this, channel);
+        channel.carry(stream);
+        stream.open(id);
+        if (entrance.isClosed()) {
+            warn();
+        }
+        if (--streamsLeft == 0) {
+            leave();
+        }
+        stream.onHeaders(fields, end);
+    }
+
+    @Override
+    void onGoAway(int lastId) {
+        clientLeaves = true;
+        armIfIdle();
+    }
+
+    @Override
+    void sendReset(int id, Http2Error error) {
+        highestResetId = Math.max(highestResetId, id);
+        super.sendReset(id, error);
+    }
+
+    @Override
+    void goAway(Http2Error error) {
+        lastAllowedId = Math.min(lastAllowedId, lastStreamId());
+        if (greeted) {
+            writer().goAway(lastAllowedId, error);
+        }
+    }
+
+    /** With streams, their lines tell of it. */
+    @Override
+    void onConnectionError() {
+        if (streamCount() == 0 && !isClosing()) {
+            session.figures().status(0);
+            session.termination().end(Termination.Cause.PROXY, Termination.Phase.REQUEST);
+            session.timers().ended(loop.nowNs());
+            entrance.session().services().log(session);
+        }
+    }
+
+    @Override
+    void count(Counter counter) {
+        counters.increment(loop.index(), counter);
+    }
+
+    // ---- floods
+
+    @Override
+    void frameRead(byte type) throws Http2Exception {
+        super.frameRead(type);
+        // It gets no answer, and any number may be due for what was sent long ago.
+        if (type != Http2FrameTypes.WINDOW_UPDATE) {
+            floods.frame(loop.nowMs());
+        }
+        if (floods.isFlooded(loop.nowMs())) {
+            throw new Http2Exception(Http2Error.ENHANCE_YOUR_CALM);
+        }
+    }
+
+    @Override
+    void blame() {
+        floods.reset(loop.nowMs());
+    }
+
+    @Override
+    void progress() {
+        floods.progress();
+    }
+
+    // ---- streams and their channels
+
+    /**
+     * A handler outlives its stream while a server that has answered takes the rest of the request.
+     */
+    private boolean isFull() {
+        return streamCount() >= maxStreams() || channels.size() - spare.size() > 2L * maxStreams();
+    }
+
+    private StreamChannel newChannel() {
+        StreamChannel channel = StreamChannel.open(this, exchanges.apply(inside, session));
+        channels.add(channel);
+        return channel;
+    }
+
+    /** The channel of a closed stream may serve another. */
+    void keepChannelOf(ClientStream stream) {
+        if (stream.id() > lastOutdatedId && !disconnected) {
+            spare.push(stream.channel());
+        } else {
+            stream.channel().abort();
+        }
+    }
+
+    @Override
+    void channelClosed(StreamChannel channel) {
+        channels.remove(channel);
+        spare.removeLastOccurrence(channel);
+        endIfDrained();
+    }
+
+    @Override
+    void remove(FramedStream stream) {
+        super.remove(stream);
+        if (stream.isEndSent()) {
+            floods.served();
+        }
+        armIfIdle();
+    }
+
+    /** As on a kept connection of HTTP/1.1, each request is answered by the newest. */
+    private void takeNewestConfiguration() {
+        Entrance newest = entrance.newest();
+        if (newest != entrance) {
+            Stream former = session;
+            session = newest.newStream();
+            session.continueFrom(newest.listener(), former.session());
+            newest.taken();
+            entrance.left();
+            entrance = newest;
+            inside = new Entrance(newest.session(), newest.listener(), this);
+            lastOutdatedId = lastStreamId();
+            List.copyOf(spare).forEach(StreamChannel::abort);
+        }
+    }
+
+    /** Reads a head that a handler wrote, valid until the next call; null if it is none. */
+    @Nullable HttpHead parseResponse(ByteBuf bytes) {
+        responseParser.reset();
+        return responseParser.parse(bytes, responseHead) == HeadParser.Result.COMPLETE
+                ? responseHead
+                : null;
+    }
+
+    // ---- time
+
+    private void armIfIdle() {
+        if (streamCount() > 0 || isClosing()) {
+            return;
+        }
+        if (clientLeaves) {
+            close();
+        } else if (leaving || (lastStreamId() > 0 && entrance.isClosed())) {
+            warn();
+            loop.armIn(idle, LINGER_MS);
+        } else {
+            Timeouts timeouts = entrance.frontend().config().timeouts();
+            long firstMs =
+                    timeouts.httpRequestMs() > 0 ? timeouts.httpRequestMs() : timeouts.clientMs();
+            boolean kept = lastStreamId() > 0 && timeouts.httpKeepAliveMs() > 0;
+            loop.armIn(idle, kept ? timeouts.httpKeepAliveMs() : firstMs);
+        }
+    }
+
+    private void timeIsOver() {
+        if (isClosing()) {
+            cut();
+        } else {
+            leave();
+            close();
+        }
+    }
+
+    /**
+     * RFC 9113 section 6.8: the client is to open no more streams, but those on their way are
+     * served.
+     */
+    private void warn() {
+        if (!warned && !leaving) {
+            warned = true;
+            streamsLeft = Math.min(streamsLeft, maxStreams());
+            writer().goAway(Integer.MAX_VALUE, Http2Error.NO_ERROR);
+            writer().flushSoon();
+        }
+    }
+
+    private void leave() {
+        if (!leaving && !isClosing()) {
+            leaving = true;
+            goAway(Http2Error.NO_ERROR);
+            writer().flushSoon();
+        }
+    }
+
+    /** The client has {@code timeout client} to take what was written. */
+    private void close() {
+        loop.armIn(idle, Math.max(LINGER_MS, entrance.frontend().config().timeouts().clientMs()));
+        closeAfterFlush();
+    }
+
+    // ---- channel events
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        super.handlerAdded(ctx);
+        LiveSessions.of(entrance.session()).add(this);
+        armIfIdle();
+    }
+
+    @Override
+    void onEndOfInput() {
+        if (!greeted && !session.frontendConfig().http().ignoreProbes()) {
+            onConnectionError();
+        }
+        clientLeaves = true;
+        streams().forEach(FramedStream::shutDownInput);
+        deliver();
+        armIfIdle();
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        super.channelInactive(ctx);
+        for (StreamChannel channel : List.copyOf(channels)) {
+            if (!channel.isDraining()) {
+                channel.abort();
+            }
+        }
+        loop.forget(idle);
+        LiveSessions.of(entrance.session()).remove(this);
+        disconnected = true;
+        endIfDrained();
+    }
+
+    /** It counts against {@code maxconn} as long as any of its requests goes on. */
+    private void endIfDrained() {
+        if (disconnected && channels.isEmpty()) {
+            session.close();
+            entrance.left();
+        }
+    }
+
+    // ---- LiveSession: requests are sessions of their own
+
+    @Override
+    public Entrance entrance() {
+        return entrance;
+    }
+
+    @Override
+    public long number() {
+        return -1;
+    }
+
+    @Override
+    public @Nullable SessionView view() {
+        return null;
+    }
+
+    @Override
+    public void endWhenIdle() {
+        if (!greeted) {
+            // It cannot be told yet, and its first request may be on its way.
+            streamsLeft = 1;
+            return;
+        }
+        leave();
+        if (streamCount() == 0 && !isClosing()) {
+            close();
+        }
+    }
+
+    @Override
+    public void shutDownIfOn(ServerRuntime server, ErrorKind reason) {
+        // Its streams are asked themselves.
+    }
+
+    @Override
+    public void shutDown(ErrorKind reason) {
+        cut();
+    }
+
+    @Override
+    public void cut() {
+        fail(Http2Error.NO_ERROR);
+    }
+
+    // ---- Entrance.Door, as streams see it
+
+    @Override
+    public Entrance newest(Entrance former) {
+        return former;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return entrance.isClosed();
+    }
+
+    @Override
+    public void taken() {
+        // The connection has its place.
+    }
+
+    @Override
+    public void left() {
+        // The connection keeps its place.
+    }
+}

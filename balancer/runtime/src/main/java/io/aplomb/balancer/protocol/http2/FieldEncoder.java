@@ -1,0 +1,258 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.http.Authority;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.aplomb.http.Upgrades;
+import io.netty.util.AsciiString;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Encodes heads and trailers of HTTP/1.1 as field blocks (RFC 9113 section 8.3, RFC 7541), straight
+ * from their bytes. Like HAProxy it uses the static table only and no Huffman code: that is cheap,
+ * and the size of one client's request tells nothing of another's (RFC 7541 section 7.1). Pure.
+ *
+ * <p>Each call replaces the block before it.
+ */
+final class FieldEncoder {
+
+    // Indexes of RFC 7541 appendix A.
+    private static final int AUTHORITY = 1;
+    private static final int METHOD = 2;
+    private static final int PATH = 4;
+    private static final int SCHEME = 6;
+    private static final int STATUS_200 = 8;
+    private static final int FIRST_REGULAR = 15;
+    private static final String REGULAR =
+            """
+            accept-charset accept-encoding accept-language accept-ranges accept
+            access-control-allow-origin age allow authorization cache-control content-disposition
+            content-encoding content-language content-length content-location content-range
+            content-type cookie date etag expect expires from host if-match if-modified-since
+            if-none-match if-range if-unmodified-since last-modified link location max-forwards
+            proxy-authenticate proxy-authorization range referer refresh retry-after server
+            set-cookie strict-transport-security transfer-encoding user-agent vary via
+            www-authenticate
+            """;
+
+    private static final int NEW_NAME = 0;
+    private static final int DROPPED = -1;
+    private static final int INDEXED_FIELD = 0x80;
+    private static final int TABLE_SIZE_ZERO = 0x20;
+    private static final int INDEX_PREFIX = 0x0f;
+    private static final int LENGTH_PREFIX = 0x7f;
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int FIRST_CAPACITY_BYTES = 256;
+
+    /** By the length of their names. */
+    private static final Known[][] KNOWN = known();
+
+    private record Known(FieldName name, int index) {}
+
+    private byte[] block = new byte[FIRST_CAPACITY_BYTES];
+    private int length;
+    private boolean owesTableSize;
+
+    private static Known[][] known() {
+        Map<String, Integer> indexes = new HashMap<>();
+        for (String name : REGULAR.split("\\s")) {
+            indexes.put(name, FIRST_REGULAR + indexes.size());
+        }
+        FieldBlock.CONNECTION_SPECIFIC.forEach(name -> indexes.put(name, DROPPED));
+        indexes.put("http2-settings", DROPPED);
+        int longest = indexes.keySet().stream().mapToInt(String::length).max().orElseThrow();
+        Known[][] known = new Known[longest + 1][];
+        Arrays.setAll(
+                known,
+                length ->
+                        indexes.entrySet().stream()
+                                .filter(entry -> entry.getKey().length() == length)
+                                .map(
+                                        entry ->
+                                                new Known(
+                                                        FieldName.of(entry.getKey()),
+                                                        entry.getValue()))
+                                .toArray(Known[]::new));
+        return known;
+    }
+
+    byte[] array() {
+        return block;
+    }
+
+    int length() {
+        return length;
+    }
+
+    /** The peer has limited its table, which the next block must confirm: RFC 7541 section 4.2. */
+    void tableSizeChanged() {
+        owesTableSize = true;
+    }
+
+    /** An upgrade is agreed to with 200: RFC 8441 section 5. */
+    void response(HttpHead head) {
+        begin();
+        if (head.status() == SWITCHING_PROTOCOLS || head.status() == 200) {
+            octet(INDEXED_FIELD | STATUS_200);
+        } else {
+            field(STATUS_200, Integer.toString(head.status()));
+        }
+        for (int i = 0; i < head.fieldCount(); i++) {
+            // RFC 9113 section 8.2.2 allows it in requests only.
+            if (!head.nameEquals(i, FieldName.TE)) {
+                field(head, i);
+            }
+        }
+    }
+
+    /**
+     * An upgrade becomes an extended CONNECT: RFC 8441 section 5.
+     *
+     * @param scheme for a target that names none
+     */
+    void request(HttpHead head, String scheme) {
+        begin();
+        boolean upgrade = head.isUpgrade();
+        field(METHOD, upgrade ? "CONNECT" : head.method());
+        boolean hasAuthority = target(head, scheme);
+        if (upgrade) {
+            field(":protocol", Upgrades.protocol(head));
+        }
+
+        for (int i = 0; i < head.fieldCount(); i++) {
+            if (!(hasAuthority && head.nameEquals(i, FieldName.HOST))) {
+                field(head, i);
+            }
+        }
+    }
+
+    /** From lines that each have their CRLF. */
+    void trailers(String lines) {
+        begin();
+        for (String line : lines.split("\r\n")) {
+            int colon = line.indexOf(':');
+            String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
+            if (!FieldBlock.CONNECTION_SPECIFIC.contains(name)) {
+                field(name, line.substring(colon + 1).strip());
+            }
+        }
+    }
+
+    /**
+     * A target in origin form keeps its Host field.
+     *
+     * @return whether an authority was written
+     */
+    private boolean target(HttpHead head, String defaultScheme) {
+        if (head.methodToken() == HttpMethod.CONNECT) {
+            field(AUTHORITY, head.target());
+            return true;
+        }
+        String scheme = Authority.scheme(head);
+        if (scheme.isEmpty()) {
+            field(SCHEME, defaultScheme);
+            if (head.isUpgrade()) {
+                field(AUTHORITY, head.firstValue(FieldName.HOST));
+            }
+            field(PATH, head.target());
+            return head.isUpgrade();
+        }
+        field(SCHEME, scheme);
+        field(AUTHORITY, head.authority());
+        String path = head.pathAndQuery();
+        if (path.isEmpty() && head.methodToken() == HttpMethod.OPTIONS) {
+            field(PATH, "*");
+        } else {
+            field(PATH, path.startsWith("/") ? path : "/" + path);
+        }
+        return true;
+    }
+
+    private void begin() {
+        length = 0;
+        if (owesTableSize) {
+            owesTableSize = false;
+            octet(TABLE_SIZE_ZERO);
+        }
+    }
+
+    // ---- literal fields without indexing: RFC 7541 section 6.2.2
+
+    private void field(HttpHead head, int at) {
+        int index = indexOf(head, at);
+        if (index == DROPPED) {
+            return;
+        }
+        integer(index, INDEX_PREFIX);
+        if (index == NEW_NAME) {
+            string(head.array(), head.nameOffset(at), head.nameLength(at));
+            for (int i = length - head.nameLength(at); i < length; i++) {
+                block[i] = (byte) AsciiString.toLowerCase((char) block[i]);
+            }
+        }
+        string(head.array(), head.valueOffset(at), head.valueLength(at));
+    }
+
+    private static int indexOf(HttpHead head, int at) {
+        if (head.nameLength(at) < KNOWN.length) {
+            for (Known known : KNOWN[head.nameLength(at)]) {
+                if (head.nameEquals(at, known.name)) {
+                    return known.index;
+                }
+            }
+        }
+        return NEW_NAME;
+    }
+
+    private void field(int index, String value) {
+        integer(index, INDEX_PREFIX);
+        string(value);
+    }
+
+    private void field(String name, String value) {
+        octet(NEW_NAME);
+        string(name);
+        string(value);
+    }
+
+    private void string(String text) {
+        integer(text.length(), LENGTH_PREFIX);
+        for (int i = 0; i < text.length(); i++) {
+            octet(text.charAt(i));
+        }
+    }
+
+    private void string(byte[] source, int offset, int count) {
+        integer(count, LENGTH_PREFIX);
+        reserve(count);
+        System.arraycopy(source, offset, block, length, count);
+        length += count;
+    }
+
+    /** RFC 7541 section 5.1; the prefix is given as its largest value. */
+    private void integer(int value, int prefix) {
+        octet(Math.min(value, prefix));
+        if (value >= prefix) {
+            int rest = value - prefix;
+            for (; rest > 0x7f; rest >>>= 7) {
+                octet(rest | 0x80);
+            }
+            octet(rest);
+        }
+    }
+
+    private void octet(int value) {
+        reserve(1);
+        block[length++] = (byte) value;
+    }
+
+    private void reserve(int count) {
+        if (length + count > block.length) {
+            block = Arrays.copyOf(block, Math.max(length + count, 2 * block.length));
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.util.ReferenceCountUtil;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers the frames (RFC 9113 section 6) of all streams in one buffer until the next flush, so
+ * that those of a loop's round share one TLS record and one system call.
+ */
+final class FrameWriter extends ChannelOutboundHandlerAdapter {
+
+    /** What every peer takes; longer frames would only make other streams wait. */
+    static final int MAX_PAYLOAD_BYTES = Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
+
+    private static final int FIRST_CAPACITY_BYTES = 2_048;
+    private static final int FLAGS_OFFSET = 4;
+
+    private final Consumer<ChannelHandlerContext> flusher;
+    private final ChannelHandlerContext behind;
+    private @Nullable ByteBuf gathered;
+    private boolean flushAsked;
+
+    /** The stream of the last gathered frame if that is DATA, else 0; and where it begins. */
+    private int lastDataStream;
+
+    private int lastFrameIndex;
+    private int backlog;
+
+    /**
+     * @param behind the handler before which it will stand
+     * @param flusher flushes a context, now or soon
+     */
+    FrameWriter(ChannelHandlerContext behind, Consumer<ChannelHandlerContext> flusher) {
+        this.behind = behind;
+        this.flusher = flusher;
+    }
+
+    /** How many frames were written since the socket last had room. */
+    int backlog() {
+        return backlog;
+    }
+
+    void headers(int stream, FieldEncoder block, boolean endStream) {
+        byte type = Http2FrameTypes.HEADERS;
+        int flags = endStream ? Http2Flags.END_STREAM : 0;
+        int at = 0;
+        for (; block.length() - at > MAX_PAYLOAD_BYTES; at += MAX_PAYLOAD_BYTES) {
+            frame(type, flags, stream, MAX_PAYLOAD_BYTES)
+                    .writeBytes(block.array(), at, MAX_PAYLOAD_BYTES);
+            type = Http2FrameTypes.CONTINUATION;
+            flags = 0;
+        }
+        int rest = block.length() - at;
+        frame(type, flags | Http2Flags.END_HEADERS, stream, rest)
+                .writeBytes(block.array(), at, rest);
+    }
+
+    /**
+     * Reads so many bytes into one frame: the stream's last, if that is still here and has room.
+     */
+    void data(int stream, ByteBuf source, int count) {
+        if (gathered != null
+                && lastDataStream == stream
+                && gathered.readableBytes() + count <= MAX_PAYLOAD_BYTES) {
+            gathered.setMedium(lastFrameIndex, gathered.getMedium(lastFrameIndex) + count)
+                    .writeBytes(source, count);
+            return;
+        }
+        frame(Http2FrameTypes.DATA, 0, stream, count).writeBytes(source, count);
+        lastDataStream = stream;
+    }
+
+    /** With an empty DATA, alone; or with the stream's last one if that is still here. */
+    void endStream(int stream, boolean alone) {
+        if (!alone && gathered != null && lastDataStream == stream) {
+            gathered.setByte(lastFrameIndex + FLAGS_OFFSET, Http2Flags.END_STREAM);
+        } else {
+            frame(Http2FrameTypes.DATA, Http2Flags.END_STREAM, stream, 0);
+        }
+    }
+
+    void reset(int stream, Http2Error error) {
+        frame(Http2FrameTypes.RST_STREAM, 0, stream, Integer.BYTES).writeInt((int) error.code());
+    }
+
+    void windowUpdate(int stream, int bytes) {
+        frame(Http2FrameTypes.WINDOW_UPDATE, 0, stream, Integer.BYTES).writeInt(bytes);
+    }
+
+    void settings(Http2Settings settings) {
+        ByteBuf out =
+                frame(
+                        Http2FrameTypes.SETTINGS,
+                        0,
+                        0,
+                        settings.size() * Http2CodecUtil.SETTING_ENTRY_LENGTH);
+        settings.forEach((key, value) -> out.writeChar(key).writeInt(value.intValue()));
+    }
+
+    void settingsAck() {
+        frame(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0, 0);
+    }
+
+    void pingAck(long data) {
+        frame(Http2FrameTypes.PING, Http2Flags.ACK, 0, Long.BYTES).writeLong(data);
+    }
+
+    void goAway(int lastStream, Http2Error error) {
+        frame(Http2FrameTypes.GO_AWAY, 0, 0, 2 * Integer.BYTES)
+                .writeInt(lastStream)
+                .writeInt((int) error.code());
+    }
+
+    /** Writes the header of a frame, and returns where its payload goes. */
+    private ByteBuf frame(byte type, int flags, int stream, int payloadBytes) {
+        if (gathered != null && gathered.readableBytes() + payloadBytes > MAX_PAYLOAD_BYTES) {
+            handOver();
+        }
+        if (gathered == null) {
+            int bytes = Http2CodecUtil.FRAME_HEADER_LENGTH + payloadBytes;
+            gathered = behind.alloc().ioBuffer(Math.max(FIRST_CAPACITY_BYTES, bytes));
+        }
+        backlog = behind.channel().isWritable() ? 0 : backlog + 1;
+        lastDataStream = 0;
+        lastFrameIndex = gathered.writerIndex();
+        return gathered.writeInt(payloadBytes << 8 | type).writeByte(flags).writeInt(stream);
+    }
+
+    /** Writes what was gathered to the channel, without flushing it. */
+    void handOver() {
+        ByteBuf frames = gathered;
+        gathered = null;
+        if (frames != null && behind.channel().isActive()) {
+            ChannelFuture _ = behind.write(frames, behind.voidPromise());
+        } else {
+            ReferenceCountUtil.release(frames);
+        }
+    }
+
+    /** Has what was gathered sent with the rest of this round. */
+    void flushSoon() {
+        if (behind.isRemoved()) {
+            handOver();
+        } else if (gathered != null && !flushAsked) {
+            flushAsked = true;
+            flusher.accept(behind);
+        }
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        flushAsked = false;
+        // For a peer that does not read, small frames go on sharing their buffer.
+        if (backlog == 0 || ctx.channel().isWritable() || isFull()) {
+            handOver();
+        }
+        ctx.flush();
+    }
+
+    private boolean isFull() {
+        return gathered != null && gathered.readableBytes() >= FIRST_CAPACITY_BYTES;
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext ctx) {
+        ReferenceCountUtil.release(gathered);
+        gathered = null;
+    }
+}

@@ -1,0 +1,77 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.base.Check;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.aplomb.http.Upgrades;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.util.AsciiString;
+
+/** The head of an HTTP/2 response in the form of HTTP/1.1: RFC 9113 section 8.3.2. Pure. */
+final class ResponseText {
+
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int NO_CONTENT = 204;
+    private static final int NOT_MODIFIED = 304;
+    private static final AsciiString VERSION = AsciiString.cached("HTTP/1.1 ");
+    private static final AsciiString ACCEPT = AsciiString.cached("sec-websocket-accept");
+
+    private ResponseText() {}
+
+    /** The status; -1 for a malformed response. HTTP/2 has no 101: section 8.6. */
+    static int status(FieldBlock fields) {
+        AsciiString digits = fields.get(FieldBlock.Pseudo.STATUS);
+        if (fields.isMalformed()
+                || fields.pseudoCount() > 1
+                || digits == null
+                || digits.length() != 3) {
+            return -1;
+        }
+        int status = (int) FieldBlock.number(digits);
+        return status < 100 || status == SWITCHING_PROTOCOLS ? -1 : status;
+    }
+
+    /** How the body of a final response to that method is framed in the text. */
+    static BodyKind body(FieldBlock fields, int status, HttpMethod method) {
+        if (method == HttpMethod.CONNECT && status < 300) {
+            return BodyKind.TUNNEL;
+        }
+        if (method == HttpMethod.HEAD || status == NO_CONTENT || status == NOT_MODIFIED) {
+            return BodyKind.NONE;
+        }
+        return fields.contentLength() >= 0 ? BodyKind.LENGTH : BodyKind.CHUNKED;
+    }
+
+    /** Writes the status line and field lines of a well-formed response. */
+    static void write(FieldBlock fields, ByteBuf out) {
+        FieldBlock.write(VERSION, out);
+        FieldBlock.write(Check.present(fields.get(FieldBlock.Pseudo.STATUS), "status"), out);
+        out.writeByte(' ').writeShort(FieldBlock.CRLF);
+        fields.writeLines(null, out);
+    }
+
+    /** The same for a 2xx that stands for 101, with the lines of {@link #agreementTo}. */
+    static void writeAgreement(FieldBlock fields, String agreement, ByteBuf out) {
+        ByteBufUtil.writeAscii(out, "HTTP/1.1 101 \r\n");
+        fields.writeLines(agreement.contains(ACCEPT) ? ACCEPT : null, out);
+        ByteBufUtil.writeAscii(out, agreement);
+    }
+
+    /** Writes what no response begins with, and what {@code show errors} will show. */
+    static void writeMalformed(ByteBuf out) {
+        ByteBufUtil.writeAscii(out, "malformed fields of an HTTP/2 response\r\n\r\n");
+    }
+
+    /** The lines by which a server of HTTP/1.1 would agree to this request's upgrade. */
+    static String agreementTo(HttpHead request) {
+        String lines = "connection: upgrade\r\nupgrade: " + Upgrades.protocol(request) + "\r\n";
+        return Upgrades.isWebSocket(request) && request.contains(Upgrades.WEBSOCKET_KEY)
+                ? lines
+                        + "sec-websocket-accept: "
+                        + Upgrades.acceptOf(request.firstValue(Upgrades.WEBSOCKET_KEY))
+                        + "\r\n"
+                : lines;
+    }
+}

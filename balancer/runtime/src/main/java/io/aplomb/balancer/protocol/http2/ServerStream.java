@@ -1,0 +1,124 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.balancer.listener.EndOfOutput;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Error;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stream to a server: its handler writes a {@link StreamRequest} and the body, and reads the
+ * response.
+ */
+final class ServerStream extends FramedStream {
+
+    private final ServerMultiplexer connection;
+    private HttpMethod method = HttpMethod.OTHER;
+
+    /** The fields that are added to a 2xx to an upgrade; null for other requests. */
+    private @Nullable String agreement;
+
+    private @Nullable Runnable afterEnd;
+
+    ServerStream(ServerMultiplexer connection, StreamChannel channel) {
+        super(connection, channel);
+        this.connection = connection;
+    }
+
+    // ---- the request
+
+    void begin(StreamRequest request) {
+        HttpHead head = request.head();
+        agreement = head.isUpgrade() ? ResponseText.agreementTo(head) : null;
+        method = head.isUpgrade() ? HttpMethod.CONNECT : head.methodToken();
+        open(connection.nextStreamId());
+        if (head.isUpgrade() && !connection.offersUpgrades()) {
+            connection.withdraw(this);
+            return;
+        }
+        connection
+                .encoder()
+                .request(
+                        head,
+                        source() instanceof ClientStream client && client.isSchemeHttp()
+                                ? "http"
+                                : "https");
+        sendHead(method == HttpMethod.CONNECT ? BodyKind.TUNNEL : request.body(), request.length());
+    }
+
+    @Override
+    boolean send(Object message) {
+        if (message == EndOfOutput.INSTANCE) {
+            sendEnd();
+            return true;
+        }
+        return sendBody((ByteBuf) message);
+    }
+
+    // ---- the response
+
+    @Override
+    boolean readHead(FieldBlock fields, boolean end) {
+        int status = ResponseText.status(fields);
+        if (status < 0) {
+            ResponseText.writeMalformed(incoming().buffer(0));
+            return false;
+        }
+        BodyKind body = status < 200 ? null : ResponseText.body(fields, status, method);
+        ByteBuf out = incoming().buffer(fields.textBytes());
+        if (body == BodyKind.TUNNEL && agreement != null) {
+            ResponseText.writeAgreement(fields, agreement, out);
+        } else {
+            ResponseText.write(fields, out);
+        }
+        if (body == null) {
+            out.writeShort(FieldBlock.CRLF);
+        } else {
+            incoming().beginBody(body, fields.contentLength());
+        }
+        return true;
+    }
+
+    /** A proxy that has turned HEAD into GET ends the stream when it has passed over the body. */
+    @Override
+    boolean isEndDue() {
+        return super.isEndDue()
+                || (method == HttpMethod.HEAD && !isClosed() && !incoming().isEnded());
+    }
+
+    /** See {@link StreamChannel#awaitEnd}. */
+    boolean awaitEnd(Runnable task) {
+        afterEnd = isEndDue() ? task : null;
+        return afterEnd != null;
+    }
+
+    @Override
+    void deliver() {
+        super.deliver();
+        Runnable task = afterEnd;
+        if (task != null && incoming().isEnded() && channel().isOpen()) {
+            afterEnd = null;
+            task.run();
+        }
+    }
+
+    // ---- the end
+
+    /** What has come is still read, and its framing tells whether it is all. Output is dropped. */
+    @Override
+    void onAborted() {
+        shutDownInput();
+        channel().resumeWriting();
+    }
+
+    @Override
+    void onAbandoned() {
+        boolean endsWithServer = agreement != null || !incoming().isTunnel();
+        if (method == HttpMethod.CONNECT && incoming().isEnded() && endsWithServer) {
+            sendEnd(); // of an upgrade, or of a tunnel that was refused
+        }
+        reset(Http2Error.CANCEL);
+    }
+}

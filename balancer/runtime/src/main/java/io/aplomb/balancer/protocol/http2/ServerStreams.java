@@ -1,0 +1,363 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.model.BackendPart.HttpReuse;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.LoopPools;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.tls.TlsSessionFacts;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.upstream.Dialer;
+import io.aplomb.balancer.upstream.ServerHandler;
+import io.aplomb.base.Check;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The HTTP/2 connections of one loop to servers. Each request gets a stream of one that has room
+ * and that {@code http-reuse} lets it use, or a new connection is dialled for it. Where TLS agrees
+ * on HTTP/1.1 instead, the request gets the connection for itself.
+ */
+public final class ServerStreams {
+
+    /**
+     * With {@code http-reuse safe}, clients of one request each leave connections that nobody
+     * takes.
+     */
+    private static final int MAX_IDLE = 256;
+
+    private final Loop loop;
+    private final Map<Group, SequencedSet<Carrier>> groups = new HashMap<>();
+
+    /**
+     * Which connections a request may get.
+     *
+     * @param sharing what of the connection depends on the request: {@link Dialer#sharingKey}
+     * @param owner the socket of a client that shares no connection while it uses it, so that it
+     *     holds up no other; else null
+     * @param takesIdle whether one that has no streams will do
+     */
+    public record Claim(@Nullable String sharing, @Nullable Channel owner, boolean takesIdle) {}
+
+    /**
+     * @param known whether HTTP/2 is spoken without TLS agreeing on it
+     */
+    private record Target(ServerRuntime server, @Nullable String sharing, boolean known) {}
+
+    /** Connections that are as good as one another. */
+    private record Group(Target target, @Nullable Channel owner, boolean idle) {}
+
+    private record Request(
+            Group group, Stream stream, SessionContext session, ServerHandler handler) {}
+
+    private ServerStreams(Loop loop) {
+        this.loop = loop;
+    }
+
+    /** Those of a context's loop. */
+    public static ServerStreams of(SessionContext context) {
+        return context.local(ServerStreams.class, ServerStreams::new);
+    }
+
+    /** Whether a server is, or may turn out to be, one that speaks HTTP/2 for this request. */
+    public static boolean mayServe(ServerRuntime server, Stream stream) {
+        Server.Protocol forced = Dialer.forcedProtocol(server, stream);
+        if (forced != null) {
+            return forced == Server.Protocol.HTTP_2;
+        }
+        var tls = server.tls();
+        return switch (server.config().protocol()) {
+            case HTTP_2 -> true;
+            case HTTP_1 ->
+                    tls != null
+                            && (tls.alpn().contains(ApplicationProtocolNames.HTTP_2)
+                                    || tls.npn().contains(ApplicationProtocolNames.HTTP_2));
+            case FAST_CGI -> false;
+        };
+    }
+
+    /**
+     * Opens a stream, or a connection, for one request.
+     *
+     * @param handler is told when it can write, or that it cannot
+     * @return whether a connection that was there already serves it
+     */
+    public boolean open(
+            ServerRuntime server,
+            Claim claim,
+            Stream stream,
+            SessionContext session,
+            ServerHandler handler) {
+        boolean known =
+                server.config().speaksHttp2() || Dialer.forcedProtocol(server, stream) != null;
+        Group group = new Group(new Target(server, claim.sharing, known), claim.owner, false);
+        return place(new Request(group, stream, session, handler), claim.takesIdle);
+    }
+
+    private boolean place(Request request, boolean takesIdle) {
+        Carrier carrier = withRoom(request.group);
+        if (carrier == null && takesIdle) {
+            carrier = withRoom(new Group(request.group.target, null, true));
+        }
+        if (carrier == null) {
+            new Carrier(request).dial(request);
+            return false;
+        }
+        carrier.serve(request);
+        return true;
+    }
+
+    /** The latest, so that those which are not needed grow old. */
+    private @Nullable Carrier withRoom(Group group) {
+        for (Carrier carrier : members(group).reversed()) {
+            if (carrier.takesMore()) {
+                return carrier;
+            }
+        }
+        return null;
+    }
+
+    private SequencedSet<Carrier> members(Group group) {
+        return groups.getOrDefault(group, Collections.emptySortedSet());
+    }
+
+    /** Stands in a connection's pipeline until it is known what it speaks. */
+    private static final class Dial extends ServerHandler {
+        private final Carrier carrier;
+        private @Nullable ChannelPipeline pipeline;
+
+        Dial(Carrier carrier) {
+            this.carrier = carrier;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext ctx) {
+            pipeline = ctx.pipeline();
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            carrier.retire().forEach(request -> request.handler.failed(cause));
+        }
+
+        @Override
+        public void established() {
+            ChannelPipeline own = Check.present(pipeline, "pipeline");
+            TlsSessionFacts tls = TlsSessionFacts.of(own.channel());
+            if ((tls != null && tls.agreedOnHttp2()) || carrier.target.known) {
+                own.replace(this, null, carrier);
+                return;
+            }
+            // At most one, as nobody joins a connection of unknown protocol.
+            for (Request request : carrier.retire()) {
+                own.replace(this, null, request.handler);
+                request.handler.established();
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            if (event instanceof ChannelInputShutdownEvent) {
+                ChannelFuture _ = ctx.close();
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ChannelFuture _ = ctx.close();
+        }
+    }
+
+    /** A connection that requests share, from its dial on. */
+    private final class Carrier extends ServerMultiplexer implements LoopPools.Multiplexed {
+        private final Target target;
+
+        /** With {@code http-reuse never}: the client with whom it stays, and ends. */
+        private final @Nullable Channel keeper;
+
+        private final ChannelFutureListener keeperGone = _ -> leave();
+        private final Deadline deadline =
+                new Deadline() {
+                    @Override
+                    protected void expired(long nowMs) {
+                        timeIsOver();
+                    }
+                };
+
+        /** They wait for the server's SETTINGS, which say what they may ask for. */
+        private final List<Request> waiting = new ArrayList<>();
+
+        private @Nullable Channel socket;
+        private @Nullable Group group;
+        private long served;
+
+        Carrier(Request first) {
+            super(
+                    first.session.proxies().config().global().tuning().http2(),
+                    first.session.headLimits(),
+                    loop::flushSoon);
+            this.target = first.group.target;
+            boolean never = target.server.backendRuntime().part().httpReuse() == HttpReuse.NEVER;
+            this.keeper = never ? first.group.owner : null;
+        }
+
+        void dial(Request first) {
+            waiting.add(first);
+            moveTo(target.known ? first.group : null);
+            loop.armIn(deadline, target.server.backendRuntime().config().timeouts().connectMs());
+            socket = first.session.dialer().open(target.server, first.stream, new Dial(this));
+        }
+
+        /** A dial that its first request has given up is not worth waiting for. */
+        boolean takesMore() {
+            return waiting.isEmpty()
+                    ? hasRoom()
+                    : waiting.size() < maxStreams() && waiting.getFirst().handler.isWanted();
+        }
+
+        void serve(Request request) {
+            if (!waiting.isEmpty()) {
+                waiting.add(request);
+                return;
+            }
+            loop.disarm(deadline);
+            moveTo(request.group);
+            Channel _ = open(request.handler);
+            if (served++ == target.server.config().maxReuse()) {
+                leave();
+            }
+            request.handler.established();
+        }
+
+        private void moveTo(@Nullable Group next) {
+            if (Objects.equals(group, next)) {
+                return;
+            }
+            if (group != null && members(group).remove(this) && members(group).isEmpty()) {
+                groups.remove(group);
+            }
+            if (isIdle()) {
+                target.server.pools().multiplexed().remove(this);
+                target.server.idleConnections().decrement();
+            }
+            group = next;
+            if (next != null) {
+                groups.computeIfAbsent(next, _ -> new LinkedHashSet<>()).add(this);
+            }
+        }
+
+        private List<Request> takeWaiting() {
+            List<Request> taken = List.copyOf(waiting);
+            waiting.clear();
+            return taken;
+        }
+
+        /** It serves no more; returns who has waited in vain. */
+        List<Request> retire() {
+            loop.forget(deadline);
+            moveTo(null);
+            return takeWaiting();
+        }
+
+        @Override
+        void onReady() {
+            for (Request request : takeWaiting()) {
+                if (served == 0) {
+                    serve(request);
+                } else if (request.handler.isWanted()) {
+                    place(request, true);
+                }
+            }
+            if (keeper != null) {
+                keeper.closeFuture().addListener(keeperGone);
+            }
+        }
+
+        @Override
+        void count(Counter counter) {
+            target.server.backendRuntime().counters().increment(loop.index(), counter);
+        }
+
+        @Override
+        void onIdle() {
+            if (keeper != null) {
+                if (!hasRoom()) {
+                    leave();
+                }
+                return;
+            }
+            Server config = target.server.config();
+            Group idle = new Group(target, null, true);
+            boolean wanted = config.poolMaxConn() >= 0 || members(idle).size() < MAX_IDLE;
+            if (wanted
+                    && !target.server.backendRuntime().isRetired()
+                    && loop.sockets().allowsIdle()
+                    && target.server.admitIdle()) {
+                target.server.pools().multiplexed().add(this);
+                moveTo(idle);
+                loop.armIn(deadline, config.poolPurgeDelayMs());
+            } else {
+                leave();
+            }
+        }
+
+        private boolean isIdle() {
+            return group != null && group.idle;
+        }
+
+        @Override
+        public int loopIndex() {
+            return loop.index();
+        }
+
+        @Override
+        public void closeIfIdle() {
+            loop.execute(
+                    () -> {
+                        if (isIdle()) {
+                            timeIsOver();
+                        }
+                    });
+        }
+
+        /** Who still waits is not told: each has its own {@code timeout connect}. */
+        private void timeIsOver() {
+            if (retire().isEmpty()) {
+                leave();
+            } else if (socket != null) {
+                ChannelFuture _ = socket.close();
+            }
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext ctx) {
+            List<Request> unserved = retire();
+            if (keeper != null) {
+                keeper.closeFuture().removeListener(keeperGone);
+            }
+            super.channelInactive(ctx);
+            unserved.forEach(
+                    request ->
+                            request.handler.failed(
+                                    new IOException("no HTTP/2 preface from the server")));
+        }
+    }
+}

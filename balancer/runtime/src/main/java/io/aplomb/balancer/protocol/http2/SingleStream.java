@@ -1,0 +1,102 @@
+package io.aplomb.balancer.protocol.http2;
+
+import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.base.Check;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.HeadLimits;
+import io.aplomb.http.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client's end of a connection with one stream, without a socket: for health checks. One
+ * thread.
+ */
+public final class SingleStream implements AutoCloseable {
+    private final ServerMultiplexer multiplexer =
+            new ServerMultiplexer(
+                    GlobalSettings.Http2.DEFAULT,
+                    HeadLimits.DEFAULT,
+                    ChannelHandlerContext::flush) {
+                @Override
+                void onReady() {
+                    Check.present(unsent, "request").run();
+                }
+            };
+    private final EmbeddedChannel connection = new EmbeddedChannel(multiplexer);
+    private final ByteBuf answer = Unpooled.buffer();
+    private final Channel stream = multiplexer.open(new Collector());
+    private @Nullable Runnable unsent;
+
+    /** Makes the request part of the {@link #output}, once the server's SETTINGS have come. */
+    public void request(HttpHead head, byte[] body) {
+        unsent = () -> write(head, body);
+    }
+
+    private void write(HttpHead head, byte[] body) {
+        ChannelFuture _ =
+                stream.write(
+                        new StreamRequest(
+                                head,
+                                body.length == 0 ? BodyKind.NONE : BodyKind.LENGTH,
+                                body.length));
+        ChannelFuture _ = stream.writeAndFlush(Unpooled.wrappedBuffer(body));
+    }
+
+    /** Takes what is to be sent to the server. */
+    public byte[] output() {
+        ByteBuf all = Unpooled.buffer();
+        connection.flush();
+        connection.runPendingTasks();
+        while (connection.readOutbound() instanceof ByteBuf part) {
+            all.writeBytes(part);
+            part.release();
+        }
+        return ByteBufUtil.getBytes(all);
+    }
+
+    /** Takes over what came from the server. */
+    public void input(ByteBuf octets) {
+        connection.writeInbound(octets);
+    }
+
+    /** Takes what there is of the response, in the form of HTTP/1.1; returns how much that was. */
+    public int answer(byte[] into, int offset) {
+        int count = Math.min(answer.readableBytes(), into.length - offset);
+        answer.readBytes(into, offset, count);
+        return count;
+    }
+
+    /** Whether nothing more can come. */
+    public boolean isClosed() {
+        return !connection.isOpen()
+                || (multiplexer.lastStreamId() > 0 && multiplexer.streamCount() == 0);
+    }
+
+    @Override
+    public void close() {
+        connection.finishAndReleaseAll();
+        ChannelFuture _ = stream.close();
+    }
+
+    private final class Collector extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            answer.writeBytes((ByteBuf) message);
+            ReferenceCountUtil.release(message);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            ChannelFuture _ = ctx.close();
+        }
+    }
+}

@@ -1,0 +1,197 @@
+package io.aplomb.balancer.protocol.tcp;
+
+import io.aplomb.balancer.listener.Input;
+import io.aplomb.balancer.listener.SessionView;
+import io.aplomb.balancer.tls.HalfClose;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.Output;
+import io.aplomb.base.Check;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One of the two connections of a relayed session: its input, its output, what of them has ended.
+ */
+final class TcpEnd {
+
+    private final Loop loop;
+
+    private @Nullable Output output;
+    private @Nullable ByteBuf input;
+    private boolean reading = true;
+    private boolean inputEnded;
+    private boolean outputEnded;
+    private boolean closed;
+
+    TcpEnd(Loop loop) {
+        this.loop = loop;
+    }
+
+    void attach(ChannelHandlerContext ctx) {
+        output = new Output(ctx);
+    }
+
+    boolean isAttached() {
+        return output != null;
+    }
+
+    Output output() {
+        return Check.present(output, "pipeline");
+    }
+
+    ChannelHandlerContext context() {
+        return output().context();
+    }
+
+    Channel channel() {
+        return output().channel();
+    }
+
+    // ---- input
+
+    /** Whether it is being read, and all that was read is passed on. */
+    boolean isFlowing() {
+        return reading && !closed && bufferedBytes() == 0;
+    }
+
+    void received(ByteBuf bytes) {
+        input = Input.append(input, bytes);
+    }
+
+    @Nullable ByteBuf input() {
+        return input;
+    }
+
+    int bufferedBytes() {
+        return input == null ? 0 : input.readableBytes();
+    }
+
+    /** What is shown of it beside its owner's figures. */
+    SessionView.Side view(long totalBytes, long leftMs) {
+        return output == null
+                ? SessionView.Side.NONE
+                : SessionView.Side.of(channel(), bufferedBytes(), totalBytes, leftMs);
+    }
+
+    /** Leaves the connection, and what was read, to another handler. */
+    @Nullable ByteBuf handOver() {
+        ByteBuf read = input;
+        input = null;
+        resumeReading();
+        return read;
+    }
+
+    void endInput() {
+        inputEnded = true;
+    }
+
+    boolean inputEnded() {
+        return inputEnded;
+    }
+
+    void pauseReading() {
+        if (reading) {
+            reading = false;
+            channel().config().setAutoRead(false);
+        }
+    }
+
+    void resumeReading() {
+        if (!reading && !closed) {
+            reading = true;
+            channel().config().setAutoRead(true);
+        }
+    }
+
+    // ---- output
+
+    boolean isWritable() {
+        return channel().isWritable();
+    }
+
+    boolean outputEnded() {
+        return outputEnded;
+    }
+
+    /** Takes over all of the other end's input; returns how much that was. */
+    int take(TcpEnd other) {
+        ByteBuf bytes = other.input;
+        other.input = null;
+        if (bytes == null) {
+            return 0;
+        }
+        int count = bytes.readableBytes();
+        output().write(loop.compact(bytes), loop);
+        return count;
+    }
+
+    void flush() {
+        if (output != null) {
+            output.flushSoon(loop);
+        }
+    }
+
+    /** Says that nothing more comes, after what was written. */
+    void finishSending() {
+        if (outputEnded || closed) {
+            return;
+        }
+        outputEnded = true;
+        ChannelFuture last = context().writeAndFlush(Unpooled.EMPTY_BUFFER);
+        last.addListener(
+                _ -> {
+                    if (last.channel() instanceof DuplexChannel duplex && duplex.isActive()) {
+                        HalfClose.shutdownOutput(duplex);
+                    }
+                });
+    }
+
+    /**
+     * Closes when all is written.
+     *
+     * @param patienceMs how long a peer that does not read is waited for
+     */
+    void closeAfterFlush(long patienceMs) {
+        if (closed) {
+            return;
+        }
+        dropInput();
+        closed = true;
+        ChannelHandlerContext ctx = context();
+        ChannelFuture last = ctx.writeAndFlush(Unpooled.EMPTY_BUFFER);
+        if (!last.isDone()) {
+            Runnable close =
+                    () -> {
+                        ChannelFuture _ = ctx.close();
+                    };
+            Future<?> limit = ctx.executor().schedule(close, patienceMs, TimeUnit.MILLISECONDS);
+            last.addListener(_ -> limit.cancel(false));
+        }
+        last.addListener(
+                _ -> {
+                    ChannelFuture _ = last.channel().close();
+                });
+    }
+
+    void close() {
+        dropInput();
+        if (!closed && output != null) {
+            closed = true;
+            ChannelFuture _ = context().flush().close();
+        }
+    }
+
+    private void dropInput() {
+        if (input != null) {
+            input.release();
+            input = null;
+        }
+    }
+}

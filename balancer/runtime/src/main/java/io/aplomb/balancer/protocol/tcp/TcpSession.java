@@ -1,0 +1,768 @@
+package io.aplomb.balancer.protocol.tcp;
+
+import io.aplomb.balancer.listener.Accounts;
+import io.aplomb.balancer.listener.Activity;
+import io.aplomb.balancer.listener.Arrival;
+import io.aplomb.balancer.listener.Entrance;
+import io.aplomb.balancer.listener.HandshakeError;
+import io.aplomb.balancer.listener.HttpUpgrade;
+import io.aplomb.balancer.listener.LiveSession;
+import io.aplomb.balancer.listener.LiveSessions;
+import io.aplomb.balancer.listener.ProxyHeader;
+import io.aplomb.balancer.listener.RuleWait;
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.listener.SessionView;
+import io.aplomb.balancer.listener.SplicedDirection;
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.Timeouts;
+import io.aplomb.balancer.routing.persist.StickRules;
+import io.aplomb.balancer.routing.reply.ErrorKind;
+import io.aplomb.balancer.routing.rules.RequestPhases;
+import io.aplomb.balancer.routing.rules.TcpRules;
+import io.aplomb.balancer.routing.rules.TcpVerdict;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.state.Wish;
+import io.aplomb.balancer.tls.TlsSessionFacts;
+import io.aplomb.balancer.transport.Addresses;
+import io.aplomb.balancer.transport.Connections;
+import io.aplomb.balancer.transport.Deadline;
+import io.aplomb.balancer.transport.Faults;
+import io.aplomb.balancer.transport.KernelFigures;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.balancer.transport.RunQueue;
+import io.aplomb.balancer.transport.SilentDrop;
+import io.aplomb.balancer.upstream.BalancingKey;
+import io.aplomb.balancer.upstream.Dispatch;
+import io.aplomb.balancer.upstream.FailedHandshake;
+import io.aplomb.base.Check;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A session of TCP mode: inspects the first bytes if rules want it, gets a server, relays both ways
+ * until both sides have finished. On the loop of the client's connection.
+ *
+ * <pre>
+ *  ARRIVING -> INSPECTING -> DISPATCHING -> RELAYING -> OVER
+ * </pre>
+ */
+public final class TcpSession extends ChannelInboundHandlerAdapter
+        implements Dispatch.Owner, LiveSession {
+
+    /** A closing connection whose peer does not read is kept for this long at least. */
+    private static final long MIN_PATIENCE_MS = 1_000;
+
+    private enum State {
+        /** Handshakes before the session. */
+        ARRIVING,
+        /** Content rules wait for bytes. */
+        INSPECTING,
+        /** Getting a server connection. */
+        DISPATCHING,
+        /** Bytes pass. */
+        RELAYING,
+        /** Ended and logged. */
+        OVER
+    }
+
+    private final Entrance entrance;
+    private final SessionContext session;
+    private final Loop loop;
+    private final Stream stream;
+    private final Dispatch dispatch;
+    private final Accounts accounts = new Accounts();
+    private final Activity activity = new Activity();
+    private final Inspected inspected = new Inspected();
+    private final RuleWait ruleWait;
+    private final TcpEnd client;
+    private final Deadline clientDeadline = deadline(true);
+    private final Deadline serverDeadline = deadline(false);
+    private @Nullable TcpServerEnd serverEnd;
+    private State state = State.ARRIVING;
+    private boolean inBackend;
+    private boolean responseInspected;
+
+    /** The {@code inspect-delay} of the rules at hand runs. */
+    private boolean delayRuns;
+
+    private boolean delayOver;
+    private final Consumer<HttpUpgrade> http;
+
+    /**
+     * @param entrance where the connection was accepted; its place there is taken
+     * @param http gets the connection if a rule or the backend wants HTTP mode
+     */
+    public TcpSession(Entrance entrance, Consumer<HttpUpgrade> http) {
+        this.http = http;
+        this.entrance = entrance;
+        this.session = entrance.session();
+        this.loop = session.loop();
+        this.client = new TcpEnd(loop);
+        this.stream = entrance.newStream();
+        this.dispatch = new Dispatch(loop, stream, session.newWish(), session.services(), this);
+        this.ruleWait = new RuleWait(session, stream, this::inspect);
+    }
+
+    private Deadline deadline(boolean ofClient) {
+        return new Deadline() {
+            @Override
+            protected void expired(long nowMs) {
+                timeIsOver(ofClient);
+            }
+        };
+    }
+
+    // ---- client events
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        client.attach(ctx);
+        LiveSessions.of(session).add(this);
+        if (Arrival.begin(ctx, entrance, stream)) {
+            loop.armIn(clientDeadline, frontendTimeouts().clientMs());
+        } else {
+            end();
+        }
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext ctx) {
+        if (state != State.ARRIVING) {
+            return;
+        }
+        if (!Arrival.complete(ctx, stream)) {
+            end();
+            return;
+        }
+        state = State.INSPECTING;
+        stream.beginTask(loop.runQueue(), ctx.channel());
+        stream.figures().requestNumber(stream.world().nextRequestNumber());
+        loop.disarm(clientDeadline);
+        inspect();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (state == State.OVER) {
+            bytes.release();
+            return;
+        }
+        stream.timers().firstByte(loop.nowNs());
+        client.received(bytes);
+        clientRead();
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext ctx) {
+        flush();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
+        if (state == State.RELAYING && ctx.channel().isWritable()) {
+            serverRead();
+            flush();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ProxyHeader header) {
+            header.applyTo(stream.client());
+        } else if (event instanceof HandshakeError error) {
+            stream.client().error(error.code(), error.text());
+        } else if (event instanceof ChannelInputShutdownEvent) {
+            client.endInput();
+            handshakeFailed(ctx, Arrival.Ending.CLOSED);
+            clientEnded();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext ctx) {
+        handshakeFailed(ctx, Arrival.Ending.CLOSED);
+        clientBroken();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        Faults.report(cause);
+        handshakeFailed(ctx, Arrival.Ending.BROKEN);
+        clientBroken();
+    }
+
+    /** Tells about a connection that ends before its handshakes do. */
+    private void handshakeFailed(ChannelHandlerContext ctx, Arrival.Ending ending) {
+        if (state == State.ARRIVING) {
+            Arrival.failed(ctx, entrance, stream, ending);
+        }
+    }
+
+    private void clientEnded() {
+        switch (state) {
+            case ARRIVING -> end();
+            case INSPECTING -> inspect();
+            case DISPATCHING -> {
+                if (waitsInVain() || stream.backendConfig().http().abortOnClose()) {
+                    clientBroken();
+                }
+            }
+            case RELAYING -> {
+                clientRead();
+                flush();
+            }
+            case OVER -> {}
+        }
+    }
+
+    /** Whether the client has finished without a word, and no connection is being made. */
+    private boolean waitsInVain() {
+        return client.inputEnded()
+                && client.bufferedBytes() == 0
+                && (dispatch.state() == Dispatch.State.QUEUED
+                        || dispatch.state() == Dispatch.State.TURNAROUND);
+    }
+
+    private void clientBroken() {
+        switch (state) {
+            case ARRIVING, OVER -> end();
+            case INSPECTING -> fail(ErrorKind.REQUEST_ABORTED);
+            case DISPATCHING -> fail(dispatch.abortedHere());
+            case RELAYING -> fail(ErrorKind.CLIENT_ABORTED);
+        }
+    }
+
+    // ---- the way to the server
+
+    /** Runs the content rules as far as the bytes decide them, then chooses the backend. */
+    private void inspect() {
+        if (ruleWait.isWaiting()) {
+            return;
+        }
+        boolean full = client.bufferedBytes() >= session.bufferBytes();
+        boolean noMore = client.inputEnded() || full;
+        stream.requestPayload(inspected.show(client.input(), noMore));
+        inspected.parseRequest(stream, session.headLimits());
+        if (!inBackend && (!passes(stream.frontendConfig()) || !enterBackend())) {
+            return;
+        }
+        BackendRuntime backend = Check.present(stream.backendRuntime(), "backend");
+        boolean ownRules = backend.config().id() != stream.frontendConfig().id();
+        if (ownRules && !passes(backend.config())) {
+            return;
+        }
+        state = State.DISPATCHING;
+        RequestPhases.beforeTcpServer(backend, stream);
+        loop.disarm(clientDeadline);
+        dispatch.begin(backend);
+        if (waitsInVain()) {
+            clientBroken();
+        }
+    }
+
+    /** Whether the rules let the session go on now; else it waits or is over. */
+    private boolean passes(Proxy proxy) {
+        long delayMs = proxy.rules().inspectDelayMs();
+        stream.inputFinal(inspected.complete() || delayOver || delayMs == 0);
+        TcpVerdict verdict = TcpRules.requestContent(proxy, stream);
+        return switch (verdict) {
+            case ACCEPT, EXPECT_PROXY, EXPECT_NETSCALER, FAILED -> {
+                endDelay();
+                yield true;
+            }
+            case SWITCH_TO_HTTP, SWITCH_TO_HTTP1, SWITCH_TO_HTTP2 -> {
+                upgrade(verdict, stream.backendRuntime());
+                yield false;
+            }
+            case PAUSE -> {
+                ruleWait.begin();
+                yield false;
+            }
+            case MORE_INPUT -> {
+                beginDelay(delayMs);
+                loop.armIn(clientDeadline, frontendTimeouts().clientMs());
+                yield false;
+            }
+            case SILENT_DROP -> {
+                SilentDrop.onClose(client.channel());
+                finish();
+                yield false;
+            }
+            case REJECT, CLOSE -> {
+                turnAway();
+                yield false;
+            }
+        };
+    }
+
+    /** Either {@code inspect-delay} runs in place of the server's timeout. */
+    private void beginDelay(long delayMs) {
+        if (!delayRuns) {
+            delayRuns = true;
+            loop.armIn(serverDeadline, delayMs);
+        }
+    }
+
+    private void endDelay() {
+        delayRuns = false;
+        delayOver = false;
+        loop.disarm(serverDeadline);
+    }
+
+    private void upgrade(TcpVerdict how, @Nullable BackendRuntime backend) {
+        Bind.Protocol protocol = entrance.listener().bind().protocol();
+        if (protocol == Bind.Protocol.NONE) {
+            fail(ErrorKind.BAD_REQUEST);
+            return;
+        }
+        if (how != TcpVerdict.SWITCH_TO_HTTP) {
+            protocol =
+                    how == TcpVerdict.SWITCH_TO_HTTP1 ? Bind.Protocol.HTTP_1 : Bind.Protocol.HTTP_2;
+        }
+        retire();
+        stream.upgradeToHttp();
+        http.accept(
+                new HttpUpgrade(
+                        client.context(),
+                        entrance,
+                        stream,
+                        client.handOver(),
+                        client.inputEnded(),
+                        protocol,
+                        backend));
+    }
+
+    private boolean enterBackend() {
+        BackendRuntime backend = RequestPhases.chooseBackend(stream);
+        if (backend == null) {
+            fail(ErrorKind.NO_BACKEND);
+            return false;
+        }
+        if (backend.isHttp()) {
+            upgrade(TcpVerdict.SWITCH_TO_HTTP, backend);
+            return false;
+        }
+        inBackend = true;
+        stream.backend(backend);
+        backend.sessions().increment();
+        stream.countBackend(Counter.SESSIONS);
+        return true;
+    }
+
+    @Override
+    public void dial(ServerRuntime target) {
+        target.count(loop.index(), Counter.CONNECTS);
+        TcpServerEnd dialled = new TcpServerEnd(this, target, loop);
+        serverEnd = dialled;
+        target.usedConnections().increment();
+        session.dialer().open(target, stream, dialled);
+    }
+
+    @Override
+    public void abandonDial() {
+        dropServer();
+    }
+
+    private void dropServer() {
+        TcpServerEnd dropped = serverEnd;
+        serverEnd = null;
+        if (dropped != null) {
+            dropped.server().usedConnections().decrement();
+            dropped.abandon();
+        }
+    }
+
+    @Override
+    public void unreachable(ErrorKind failure) {
+        fail(failure);
+    }
+
+    @Override
+    public long waitingBytes() {
+        return session.bufferBytes();
+    }
+
+    @Override
+    public void fillKey(BackendRuntime backend, Wish wish) {
+        BalancingKey.fill(backend.part().balance(), stream, wish);
+    }
+
+    void serverFailed(Throwable cause) {
+        dropServer();
+        FailedHandshake.note(cause, stream);
+        dispatch.connectFailed(ErrorKind.CONNECT_FAILED);
+        if (waitsInVain()) {
+            clientBroken();
+        }
+    }
+
+    void serverEstablished() {
+        dispatch.connected();
+        TcpEnd server = server();
+        Channel channel = server.channel();
+        stream.serverSide()
+                .open(
+                        Addresses.ipOf(channel.localAddress()),
+                        Addresses.portOf(channel.localAddress()),
+                        Addresses.ipOf(channel.remoteAddress()),
+                        Addresses.portOf(channel.remoteAddress()),
+                        0);
+        stream.serverSide().tcp(() -> KernelFigures.of(channel));
+        stream.serverSide().tls(TlsSessionFacts.of(channel));
+        stream.serverConnected(true);
+        loop.runQueue().assign(channel, RunQueue.Kind.SERVER_IO, stream.task());
+        state = State.RELAYING;
+        session.services().begun(stream);
+        if (stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
+            // The client's next connection may come before this server has said anything.
+            StickRules.onResponse(Check.present(stream.backendRuntime(), "backend"), stream);
+        }
+        SplicedDirection.requests(stream, client::isFlowing, this::requestSpliced)
+                .start(entrance, client.channel(), server.output());
+
+        clientRead();
+        if (!stream.backendConfig().rules().tcpResponseContent().isEmpty()) {
+            serverRead();
+        }
+        flush();
+    }
+
+    // ---- relaying
+
+    private TcpEnd server() {
+        return Check.present(serverEnd, "server end").end();
+    }
+
+    /** The client sent something, has finished, or the server takes more again. */
+    void clientRead() {
+        switch (state) {
+            case INSPECTING -> inspect();
+            case RELAYING -> {
+                if (server().isWritable()) {
+                    stream.figures().addFromClient(server().take(client));
+                    client.resumeReading();
+                } else {
+                    client.pauseReading();
+                }
+                progress();
+            }
+            case ARRIVING, DISPATCHING, OVER -> {}
+        }
+        if (state != State.RELAYING
+                && state != State.OVER
+                && client.bufferedBytes() >= session.bufferBytes()) {
+            client.pauseReading();
+        }
+    }
+
+    /** The server sent something, has finished, or the client takes more again. */
+    void serverRead() {
+        if (state != State.RELAYING) {
+            return;
+        }
+        if (!responseInspected && !inspectResponse()) {
+            return;
+        }
+        if (client.isWritable()) {
+            stream.figures().addToClient(client.take(server()));
+            server().resumeReading();
+        } else {
+            server().pauseReading();
+        }
+        progress();
+    }
+
+    private boolean inspectResponse() {
+        TcpEnd server = server();
+        Proxy proxy = stream.backendConfig();
+        if (server.bufferedBytes() == 0
+                && !server.inputEnded()
+                && proxy.rules().tcpResponseContent().isEmpty()) {
+            return true;
+        }
+        if (!proxy.rules().tcpResponseContent().isEmpty()) {
+            boolean full = server.bufferedBytes() >= session.bufferBytes();
+            stream.responsePayload(inspected.show(server.input(), server.inputEnded() || full));
+            long delayMs = proxy.rules().responseInspectDelayMs();
+            stream.inputFinal(inspected.complete() || delayOver || delayMs == 0);
+            switch (TcpRules.responseContent(proxy, stream)) {
+                case ACCEPT,
+                        EXPECT_PROXY,
+                        EXPECT_NETSCALER,
+                        PAUSE,
+                        FAILED,
+                        SWITCH_TO_HTTP,
+                        SWITCH_TO_HTTP1,
+                        SWITCH_TO_HTTP2 ->
+                        endDelay();
+                case MORE_INPUT -> {
+                    beginDelay(delayMs);
+                    return false;
+                }
+                case SILENT_DROP -> {
+                    SilentDrop.onClose(client.channel());
+                    finish();
+                    return false;
+                }
+                case CLOSE -> {
+                    stream.figures().addToClient(client.take(server));
+                    finish();
+                    return false;
+                }
+                case REJECT -> {
+                    stream.figures().addToClient(server.bufferedBytes());
+                    finish();
+                    return false;
+                }
+            }
+        }
+        endResponseInspection();
+        BackendRuntime backend = stream.backendRuntime();
+        if (backend != null) {
+            StickRules.onResponse(backend, stream);
+        }
+        return true;
+    }
+
+    private void endResponseInspection() {
+        responseInspected = true;
+        SplicedDirection.responses(stream, server()::isFlowing, this::serverRead)
+                .start(entrance, server().channel(), client.output());
+    }
+
+    private void requestSpliced() {
+        stream.timers().firstByte(loop.nowNs());
+
+        clientRead();
+    }
+
+    /** Passes ends on, finishes when both are through, and gives everybody new time. */
+    private void progress() {
+        TcpEnd server = server();
+        if (client.inputEnded() && client.bufferedBytes() == 0) {
+            server.finishSending();
+        }
+        if (server.inputEnded() && server.bufferedBytes() == 0) {
+            client.finishSending();
+        }
+        if (client.outputEnded() && server.outputEnded()) {
+            finish();
+            return;
+        }
+        accounts.progress(stream);
+        armTimers();
+    }
+
+    private void armTimers() {
+        Timeouts front = frontendTimeouts();
+        Timeouts back = stream.backendConfig().timeouts();
+        long tunnelMs = back.tunnelMs();
+        long clientMs = tunnelMs > 0 ? tunnelMs : front.clientMs();
+        long serverMs = tunnelMs > 0 ? tunnelMs : back.serverMs();
+        if (client.outputEnded() && front.clientFinMs() > 0) {
+            clientMs = front.clientFinMs();
+        }
+        if (server().outputEnded() && back.serverFinMs() > 0) {
+            serverMs = back.serverFinMs();
+        }
+        boolean open = !client.inputEnded() && !server().inputEnded();
+        if (activity.renewsClient(stream, open && client.isFlowing())) {
+            loop.armIn(clientDeadline, clientMs);
+        }
+        if (!delayRuns && activity.renewsServer(stream, open && server().isFlowing())) {
+            loop.armIn(serverDeadline, serverMs);
+        }
+    }
+
+    void flush() {
+        client.flush();
+        TcpServerEnd end = serverEnd;
+        if (end != null && end.end().isAttached()) {
+            end.end().flush();
+        }
+    }
+
+    void serverBroken() {
+        if (state == State.RELAYING) {
+            fail(ErrorKind.SERVER_ABORTED);
+        }
+    }
+
+    // ---- the end
+
+    @Override
+    public void endWhenIdle() {
+        // A session in TCP mode is never idle: it lasts until its ends close, or the hard stop.
+    }
+
+    private boolean isShown() {
+        return state != State.ARRIVING && state != State.OVER;
+    }
+
+    @Override
+    public Entrance entrance() {
+        return entrance;
+    }
+
+    @Override
+    public long number() {
+        return isShown() ? stream.figures().requestCounter() : -1;
+    }
+
+    @Override
+    public @Nullable SessionView view() {
+        return isShown()
+                ? SessionView.of(
+                        stream,
+                        dispatch,
+                        client.view(
+                                stream.figures().bytesFromClient(), loop.leftMs(clientDeadline)),
+                        serverEnd == null
+                                ? SessionView.Side.NONE
+                                : serverEnd
+                                        .end()
+                                        .view(
+                                                stream.figures().bytesToClient(),
+                                                loop.leftMs(serverDeadline)))
+                : null;
+    }
+
+    @Override
+    public void cut() {
+        shutDown(ErrorKind.KILLED);
+    }
+
+    @Override
+    public void shutDownIfOn(ServerRuntime server, ErrorKind reason) {
+        if (state != State.OVER && server.continues(stream.serverRuntime())) {
+            fail(reason);
+        }
+    }
+
+    @Override
+    public void shutDown(ErrorKind reason) {
+        if (state != State.OVER) {
+            fail(reason);
+        }
+    }
+
+    private Timeouts frontendTimeouts() {
+        return stream.frontendConfig().timeouts();
+    }
+
+    private void timeIsOver(boolean ofClient) {
+        switch (state) {
+            case ARRIVING -> {
+                handshakeFailed(client.context(), Arrival.Ending.TIMEOUT);
+                end();
+            }
+            case INSPECTING -> {
+                // Where both are due, the rules decide.
+                if (ofClient && loop.leftMs(serverDeadline) != 0) {
+                    fail(ErrorKind.REQUEST_TIMEOUT);
+                    return;
+                }
+                delayOver = true;
+                inspect();
+            }
+            case RELAYING -> {
+                if (!ofClient && delayRuns) {
+                    delayOver = true;
+                    serverRead();
+                    flush();
+                } else {
+                    // Where both are due, as with "timeout tunnel", it is told of the client.
+                    boolean clientDue = ofClient || loop.leftMs(clientDeadline) == 0;
+                    fail(clientDue ? ErrorKind.CLIENT_TIMEOUT : ErrorKind.SERVER_TIMEOUT);
+                }
+            }
+            case DISPATCHING, OVER -> {}
+        }
+    }
+
+    private void fail(ErrorKind kind) {
+        kind.record(stream);
+        if (state == State.INSPECTING || state == State.DISPATCHING) {
+            turnAway();
+            return;
+        }
+        if (kind == ErrorKind.CLIENT_ABORTED || kind == ErrorKind.SERVER_ABORTED) {
+            // The other side must not take a broken session for a finished one.
+            resetOther(kind == ErrorKind.CLIENT_ABORTED);
+        }
+        finish();
+    }
+
+    /** With the client's first bytes still unread, a mere close would be a reset. */
+    private void turnAway() {
+        client.finishSending();
+        finish();
+    }
+
+    private void resetOther(boolean clientBroke) {
+        TcpServerEnd end = serverEnd;
+        if (clientBroke && end != null) {
+            Connections.resetOnClose(end.end().channel());
+        }
+    }
+
+    /** Logs and closes both sides, what was written first. */
+    private void finish() {
+        if (state == State.OVER) {
+            return;
+        }
+        stream.timers().ended(loop.nowNs());
+        stream.figures().addFromClient(client.bufferedBytes());
+        accounts.close(stream);
+        // After leaving the backend: as in HAProxy, a line counts the others, not itself.
+        leaveBackend();
+        session.services().log(stream);
+        end();
+    }
+
+    private void leaveBackend() {
+        dispatch.close();
+        BackendRuntime backend = stream.backendRuntime();
+        if (inBackend && backend != null) {
+            inBackend = false;
+            backend.sessions().decrement();
+        }
+    }
+
+    private void end() {
+        if (state == State.OVER) {
+            return;
+        }
+        retire();
+        long patienceMs = Math.max(MIN_PATIENCE_MS, frontendTimeouts().clientMs());
+        TcpServerEnd end = serverEnd;
+        serverEnd = null;
+        if (end != null) {
+            end.server().usedConnections().decrement();
+            end.abandonAfterFlush(patienceMs);
+        }
+        client.closeAfterFlush(patienceMs);
+        stream.close();
+        entrance.left();
+    }
+
+    /** Lets go of all but the connections. */
+    private void retire() {
+        state = State.OVER;
+        LiveSessions.of(session).remove(this);
+        loop.forget(clientDeadline);
+        loop.forget(serverDeadline);
+        ruleWait.close();
+        leaveBackend();
+    }
+}

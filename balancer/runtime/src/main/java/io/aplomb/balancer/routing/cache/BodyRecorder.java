@@ -1,0 +1,69 @@
+package io.aplomb.balancer.routing.cache;
+
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.BodyReader;
+import io.aplomb.http.Compliance;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Copies a body that passes from a server to a client into the entries begun for it. On the loop of
+ * its stream.
+ */
+public final class BodyRecorder {
+
+    private final List<ObjectStore.Entry> entries = new ArrayList<>();
+    private final BodyReader reader = new BodyReader();
+
+    /**
+     * @param lengthBytes -1 for chunks
+     */
+    BodyRecorder(long lengthBytes) {
+        // Whoever forwards the body is as strict as the configuration says.
+        reader.begin(
+                lengthBytes < 0 ? BodyKind.CHUNKED : BodyKind.LENGTH,
+                lengthBytes,
+                Compliance.RELAXED);
+        reader.keepTrailers();
+    }
+
+    void add(ObjectStore.Entry entry) {
+        entries.add(entry);
+    }
+
+    /**
+     * Sees what was consumed of a buffer since an index: the next bytes of the body, with their
+     * framing.
+     */
+    public void consumed(ByteBuf in, int fromIndex) {
+        if (entries.isEmpty()) {
+            return;
+        }
+        ByteBuf framed = in.slice(fromIndex, in.readerIndex() - fromIndex);
+        int count = reader.nextData(framed);
+        while (count > 0) {
+            append(framed.readSlice(count));
+            count = reader.nextData(framed);
+        }
+        if (count == BodyReader.ERROR) {
+            close();
+        } else if (reader.isFinished()) {
+            entries.forEach(entry -> entry.finish(reader.trailers()));
+            close();
+        }
+    }
+
+    void close() {
+        entries.forEach(ObjectStore.Entry::release);
+        entries.clear();
+    }
+
+    private void append(ByteBuf data) {
+        for (int i = entries.size() - 1; i >= 0; i--) {
+            if (!entries.get(i).append(data.duplicate())) {
+                entries.remove(i).release();
+            }
+        }
+    }
+}

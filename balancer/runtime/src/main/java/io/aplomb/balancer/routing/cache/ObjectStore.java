@@ -1,0 +1,230 @@
+package io.aplomb.balancer.routing.cache;
+
+import io.aplomb.http.caching.SelectingFields;
+import io.aplomb.http.caching.Variant;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Responses by key and variant within a budget of memory, shared by all event loops. It has no
+ * opinion on what may be stored, or for how long.
+ *
+ * <p>Lookups take no lock: they read an immutable list from a concurrent map and set a flag.
+ * Changes are made under the store's monitor. Eviction is "second chance", an approximation of LRU:
+ * the oldest entry goes unless it was used since it last was the oldest.
+ *
+ * <p>Entries are counted by reference. Their blocks are charged from the first byte received until
+ * the last reader is done, so slow servers and slow clients cannot make the store exceed its
+ * budget.
+ */
+final class ObjectStore {
+
+    /** The unit of accounting, as in HAProxy. */
+    static final int BLOCK_BYTES = 1024;
+
+    /** Bounds the time under the monitor when everything is in use. */
+    private static final int MAX_SECOND_CHANCES = 256;
+
+    private final long maxObjectBytes;
+    private final int maxVariants;
+    private final AtomicLong freeBlocks;
+    private final Map<String, List<Entry>> index = new ConcurrentHashMap<>();
+
+    /** The entries of the index, the next to be evicted first. */
+    private final SequencedSet<Entry> queue = new LinkedHashSet<>();
+
+    ObjectStore(long totalBytes, long maxObjectBytes, int maxVariants) {
+        this.freeBlocks = new AtomicLong(totalBytes / BLOCK_BYTES);
+        this.maxObjectBytes = maxObjectBytes;
+        this.maxVariants = maxVariants;
+    }
+
+    /** A complete, unexpired response for a request, which the caller has to release; or null. */
+    @Nullable Entry find(String key, SelectingFields request, long nowNs) {
+        for (Entry entry : variants(key)) {
+            if (entry.complete
+                    && !entry.metadata.isExpired(nowNs)
+                    && entry.metadata.variant().matches(request)
+                    && entry.retain()) {
+                entry.used = true;
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Begins to store a response in place of those that its request would have found.
+     *
+     * @param bodyBytes as far as they are announced
+     * @return the entry, which the caller has to fill and release; null if there is no room, or the
+     *     same variant is there already
+     */
+    synchronized @Nullable Entry begin(
+            Metadata metadata, SelectingFields request, long bodyBytes, long nowNs) {
+        for (Entry other : variants(metadata.key())) {
+            Variant variant = other.metadata.variant();
+            if (other.metadata.isExpired(nowNs) || (other.complete && variant.matches(request))) {
+                remove(other);
+            } else if (variant.equals(metadata.variant())) {
+                return null;
+            }
+        }
+        Entry entry = new Entry(metadata);
+        if (variants(metadata.key()).size() >= maxVariants
+                || bodyBytes > maxObjectBytes - metadata.sizeBytes()
+                || !entry.grow(metadata.sizeBytes())) {
+            return null;
+        }
+        List<Entry> more = new ArrayList<>(variants(metadata.key()));
+        more.add(entry);
+        index.put(metadata.key(), List.copyOf(more));
+        queue.add(entry);
+        return entry;
+    }
+
+    /** Forgets all variants, those being stored too. */
+    synchronized void invalidate(String key) {
+        variants(key).forEach(this::remove);
+    }
+
+    /** What it holds now. */
+    List<Entry> entries() {
+        return index.values().stream().flatMap(List::stream).toList();
+    }
+
+    long freeBlocks() {
+        return freeBlocks.get();
+    }
+
+    private List<Entry> variants(String key) {
+        return index.getOrDefault(key, List.of());
+    }
+
+    private synchronized void remove(Entry entry) {
+        if (!queue.remove(entry)) {
+            return;
+        }
+        String key = entry.metadata.key();
+        List<Entry> rest = variants(key).stream().filter(other -> other != entry).toList();
+        if (rest.isEmpty()) {
+            index.remove(key);
+        } else {
+            index.put(key, rest);
+        }
+        entry.dropReference();
+    }
+
+    private synchronized boolean reserve(long blocks) {
+        int chances = MAX_SECOND_CHANCES;
+        while (freeBlocks.get() < blocks) {
+            if (queue.isEmpty()) {
+                return false;
+            }
+            Entry oldest = queue.getFirst();
+            boolean held = oldest.holders() > 0;
+            if ((held || oldest.used) && chances > 0) {
+                chances--;
+                oldest.used = false;
+                queue.addLast(oldest);
+            } else if (held) {
+                return false;
+            } else {
+                remove(oldest);
+            }
+        }
+        freeBlocks.addAndGet(-blocks);
+        return true;
+    }
+
+    /** One response. Until it is complete only the thread that fills it may touch its body. */
+    final class Entry {
+        private final Metadata metadata;
+        private final StoredBody body = new StoredBody();
+
+        /** At first the index and whoever fills it. */
+        private final AtomicInteger references = new AtomicInteger(2);
+
+        private final AtomicLong sizeBytes = new AtomicLong();
+        private volatile boolean complete;
+        private volatile boolean used;
+
+        private Entry(Metadata metadata) {
+            this.metadata = metadata;
+        }
+
+        Metadata metadata() {
+            return metadata;
+        }
+
+        StoredBody body() {
+            return body;
+        }
+
+        long sizeBytes() {
+            return sizeBytes.get();
+        }
+
+        long blocks() {
+            return Math.ceilDiv(sizeBytes(), BLOCK_BYTES);
+        }
+
+        /** How many fill or read an entry of the index. */
+        int holders() {
+            return Math.max(0, references.get() - 1);
+        }
+
+        /** Takes a piece of the body; after false it can only be released. */
+        boolean append(ByteBuf data) {
+            if (!grow(data.readableBytes())) {
+                return false;
+            }
+            body.append(data);
+            return true;
+        }
+
+        /** The body is whole: from now on it can be found. */
+        void finish(String trailers) {
+            if (grow(trailers.length())) {
+                body.finish(trailers);
+                complete = true;
+            }
+        }
+
+        /** Its holder is done with it; one that is not complete is forgotten. */
+        void release() {
+            if (!complete) {
+                remove(this);
+            }
+            dropReference();
+        }
+
+        private boolean grow(long bytes) {
+            long size = sizeBytes() + bytes;
+            long more = Math.ceilDiv(size, BLOCK_BYTES) - blocks();
+            if (size > maxObjectBytes || (more > 0 && !reserve(more))) {
+                return false;
+            }
+            sizeBytes.set(size);
+            return true;
+        }
+
+        private boolean retain() {
+            return references.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+        }
+
+        private void dropReference() {
+            if (references.decrementAndGet() == 0) {
+                freeBlocks.addAndGet(blocks());
+            }
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.aplomb.balancer.routing.compress;
+
+import io.aplomb.balancer.model.Compression.Algorithm;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.ListValue;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Which responses are compressed, and what their heads say then (manual 4.2). */
+final class CompressibleResponse {
+
+    private static final String CHUNKED = "chunked";
+    private static final String MULTIPART = "multipart";
+
+    /** An entity tag, weak or strong: RFC 9110 section 8.8.3. */
+    private static final Pattern ENTITY_TAG = Pattern.compile("(?:W/)?\".*\"");
+
+    private CompressibleResponse() {}
+
+    /**
+     * Whether the manual's conditions hold.
+     *
+     * @param body how the response's body is framed
+     * @param types beginnings of content types, none for all
+     */
+    static boolean test(HttpHead head, BodyKind body, List<String> types) {
+        int status = head.status();
+        boolean measured =
+                body == BodyKind.CHUNKED || (body == BodyKind.LENGTH && head.contentLength() > 0);
+        return measured
+                && head.minorVersion() > 0
+                && status >= 200
+                && status <= 203
+                && !head.contains(FieldName.CONTENT_ENCODING)
+                && isOfType(head.firstValue(FieldName.CONTENT_TYPE), types)
+                && !ListValue.has(head, FieldName.CACHE_CONTROL, "no-transform")
+                && hasCleanTag(head);
+    }
+
+    private static boolean isOfType(@Nullable String type, List<String> types) {
+        if (type == null) {
+            return types.isEmpty();
+        }
+        return !startsWith(type, MULTIPART)
+                && (types.isEmpty() || types.stream().anyMatch(wanted -> startsWith(type, wanted)));
+    }
+
+    private static boolean startsWith(String text, String beginning) {
+        return text.regionMatches(true, 0, beginning, 0, beginning.length());
+    }
+
+    /** A tag that cannot be made weak would promise the same octets. */
+    private static boolean hasCleanTag(HttpHead head) {
+        return switch (head.count(FieldName.ETAG)) {
+            case 0 -> true;
+            case 1 -> ENTITY_TAG.matcher(head.value(head.indexOf(FieldName.ETAG))).matches();
+            default -> false;
+        };
+    }
+
+    /**
+     * Makes the head that of the compressed response.
+     *
+     * @return false when there is no room for that: the response then passes as it is
+     */
+    static boolean rewrite(HttpHead head, Algorithm algorithm) {
+        boolean chunked = head.isChunked();
+        boolean done =
+                (chunked || head.add(FieldName.TRANSFER_ENCODING, CHUNKED))
+                        && weaken(head)
+                        && head.add(FieldName.VARY, FieldName.ACCEPT_ENCODING.toString())
+                        && (algorithm == Algorithm.IDENTITY
+                                || head.add(FieldName.CONTENT_ENCODING, algorithm.coding()));
+        if (done) {
+            head.remove(FieldName.CONTENT_LENGTH);
+            return true;
+        }
+        if (!chunked) {
+            head.remove(FieldName.TRANSFER_ENCODING);
+        }
+
+        return false;
+    }
+
+    private static boolean weaken(HttpHead head) {
+        int at = head.indexOf(FieldName.ETAG);
+        if (at < 0 || head.value(at).startsWith("W/")) {
+            return true;
+        }
+        return head.setValueAt(at, "W/" + head.value(at));
+    }
+}

@@ -1,0 +1,52 @@
+package io.aplomb.balancer.routing.compress;
+
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.routing.reply.PreparedReply;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.Framing;
+import io.aplomb.http.HttpHead;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+
+/**
+ * Compresses the statistics page and the metrics under the conditions that hold for a server's
+ * response.
+ */
+public final class PageCompression {
+
+    private PageCompression() {}
+
+    /** The page compressed, or as it is. Its head is the stream's response head. */
+    public static PreparedReply of(PreparedReply page, SessionContext session, Stream stream) {
+        HttpHead head = stream.responseHead();
+        ResponseCompression compression =
+                ResponseCompression.ofRequest(session, stream, stream.requestBuffer());
+        if (head == null
+                || compression == null
+                || !head.contains(FieldName.CONTENT_LENGTH)
+                || page.status() != 200) {
+            return page;
+        }
+        int length = Integer.parseInt(head.firstValue(FieldName.CONTENT_LENGTH));
+        Framing.declare(head, length);
+        compression.decide(head, Framing.ofResponse(head, stream.clientMethod()));
+        try {
+            if (!compression.begin(head)) {
+                return page;
+            }
+            compression.take(
+                    Unpooled.wrappedBuffer(page.bytes(), page.bytes().length - length, length),
+                    length);
+            ByteBuf out = Unpooled.buffer();
+            head.encodeTo(out);
+            ByteBuf chunks = compression.finish("");
+            out.writeBytes(chunks);
+            chunks.release();
+            return new PreparedReply(ByteBufUtil.getBytes(out), page.status(), page.close());
+        } finally {
+            compression.close();
+        }
+    }
+}

@@ -1,0 +1,207 @@
+package io.aplomb.balancer.routing.compress;
+
+import io.aplomb.balancer.listener.SessionContext;
+import io.aplomb.balancer.model.Compression;
+import io.aplomb.balancer.model.Compression.Algorithm;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.base.Check;
+import io.aplomb.http.BodyKind;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.HttpMethod;
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The compression of one response: {@link #ofRequest} before the request goes out, {@link #decide}
+ * when the response's head is there, {@link #begin} when it goes on, then its body, and {@link
+ * #close} whatever happened. On the loop of its stream.
+ */
+public final class ResponseCompression {
+
+    /** Room in front of a chunk for its size, which is known last. */
+    private static final int SIZE_BYTES = 10;
+
+    private static final int LEAST_CHUNK_BYTES = 256;
+    private static final int CRLF = 0x0d0a;
+
+    private final SessionContext session;
+    private final Stream stream;
+    private final Algorithm algorithm;
+    private final Compressors compressors;
+    private boolean decided;
+    private @Nullable Compressor compressor;
+    private @Nullable Encoder encoder;
+    private @Nullable ByteBuf chunk;
+
+    private ResponseCompression(SessionContext session, Stream stream, Algorithm algorithm) {
+        this.session = session;
+        this.stream = stream;
+        this.algorithm = algorithm;
+        this.compressors = session.local(Compressors.class, Compressors::new);
+    }
+
+    /**
+     * Looks what the client accepts, and with {@code compression offload} keeps it from the server.
+     *
+     * @return null when the response will not be compressed
+     */
+    public static @Nullable ResponseCompression ofRequest(
+            SessionContext session, Stream stream, HttpHead request) {
+        Compression front = stream.frontendConfig().http().compression();
+        Compression back = stream.backendConfig().http().compression();
+        if (front == null && back == null) {
+            return null;
+        }
+        stream.figures().compression("");
+        if (AcceptedCoding.isFromBrokenBrowser(request)) {
+            return null;
+        }
+        List<Algorithm> allowed = prefer(back, front, Compression::algorithms);
+        Algorithm accepted = AcceptedCoding.choose(request, allowed);
+        if (accepted != null) {
+            if (isOffload(front) || isOffload(back)) {
+                request.remove(FieldName.ACCEPT_ENCODING);
+            }
+        } else if (allowed.contains(Algorithm.IDENTITY)) {
+            accepted = Algorithm.IDENTITY;
+        }
+        boolean fit = request.minorVersion() > 0 && request.methodToken() != HttpMethod.HEAD;
+        return accepted == null || !fit ? null : new ResponseCompression(session, stream, accepted);
+    }
+
+    private static boolean isOffload(@Nullable Compression compression) {
+        return compression != null && compression.offload();
+    }
+
+    /** The backend's word counts before the frontend's. */
+    private static <T> List<T> prefer(
+            @Nullable Compression back,
+            @Nullable Compression front,
+            Function<Compression, List<T>> part) {
+        List<T> first = back == null ? List.of() : part.apply(back);
+        return !first.isEmpty() || front == null ? first : part.apply(front);
+    }
+
+    /** Decides by the response as the server sent it, before any rule changes it. */
+    public void decide(HttpHead response, BodyKind body) {
+        List<String> types =
+                prefer(
+                        stream.backendConfig().http().compression(),
+                        stream.frontendConfig().http().compression(),
+                        Compression::types);
+        decided =
+                CompressibleResponse.test(response, body, types)
+                        && compressors.admit(limits(), session.proxies());
+        stream.figures().compression(decided ? algorithm.keyword() : "");
+    }
+
+    private Compression.Limits limits() {
+        return session.proxies().config().global().tuning().compression();
+    }
+
+    /**
+     * Rewrites the head that goes to the client.
+     *
+     * @return whether the body has to pass through here
+     */
+    public boolean begin(HttpHead response) {
+        if (!decided || !CompressibleResponse.rewrite(response, algorithm)) {
+            return false;
+        }
+        Compressor borrowed = compressors.borrow(limits());
+        compressor = borrowed;
+        encoder = new Encoder(algorithm, borrowed);
+        return true;
+    }
+
+    /** Takes so many octets of the body, without framing. */
+    public void take(ByteBuf in, int count) {
+        stream.count(
+                algorithm == Algorithm.IDENTITY
+                        ? Counter.COMPRESSOR_BYPASSED
+                        : Counter.COMPRESSOR_IN,
+                count);
+        encoder().take(in, count, chunk(count));
+    }
+
+    /** What the client can have now, framed; null when nothing was taken since the last time. */
+    public @Nullable ByteBuf flush() {
+        ByteBuf out = chunk;
+        if (out == null) {
+            return null;
+        }
+        encoder().flush(out);
+        frame(out);
+        chunk = null;
+        return out;
+    }
+
+    /**
+     * The end of the body, framed.
+     *
+     * @param trailers lines, each with its CRLF
+     */
+    public ByteBuf finish(String trailers) {
+        ByteBuf out = chunk(0);
+        encoder().finish(out);
+        frame(out);
+        chunk = null;
+        stream.count(Counter.COMPRESSED_RESPONSES);
+        out.writeCharSequence("0\r\n" + trailers + "\r\n", StandardCharsets.ISO_8859_1);
+        return out;
+    }
+
+    private Encoder encoder() {
+        return Check.present(encoder, "encoder");
+    }
+
+    private ByteBuf chunk(int expected) {
+        ByteBuf present = chunk;
+        if (present == null) {
+            int bytes = SIZE_BYTES + Math.max(LEAST_CHUNK_BYTES, expected / 2);
+            present = session.loop().allocator().ioBuffer(bytes);
+            present.writeZero(SIZE_BYTES);
+            chunk = present;
+        }
+        return present;
+    }
+
+    /** Writes the chunk's size in front of it; one without content would end the body. */
+    private void frame(ByteBuf out) {
+        int size = out.writerIndex() - SIZE_BYTES;
+        if (size == 0) {
+            out.readerIndex(SIZE_BYTES);
+            return;
+        }
+        if (algorithm != Algorithm.IDENTITY) {
+            stream.count(Counter.COMPRESSOR_OUT, size);
+        }
+        String line = Integer.toHexString(size).toUpperCase(Locale.ROOT) + "\r\n";
+        int start = SIZE_BYTES - line.length();
+        int _ = out.setCharSequence(start, line, StandardCharsets.US_ASCII);
+        out.readerIndex(start).writeShort(CRLF);
+    }
+
+    /** The response is over, complete or not. */
+    public void close() {
+        if (chunk != null) {
+            chunk.release();
+            chunk = null;
+        }
+        if (compressor != null) {
+            compressors.giveBack(compressor, limits());
+            compressor = null;
+        }
+        encoder = null;
+        if (decided) {
+            decided = false;
+            session.proxies().compressions().decrement();
+        }
+    }
+}

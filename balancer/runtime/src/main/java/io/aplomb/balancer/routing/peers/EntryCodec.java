@@ -1,0 +1,110 @@
+package io.aplomb.balancer.routing.peers;
+
+import io.aplomb.balancer.expr.facts.TableDataType;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.routing.stick.Columns.Column;
+import io.aplomb.balancer.routing.stick.EntryState;
+import io.aplomb.balancer.routing.stick.StoredValue;
+import io.aplomb.base.net.IpAddress;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Key and data of an entry, in the form that the shape of its table gives them. */
+final class EntryCodec {
+
+    private static final long INTEGER_BITS = 0xFFFF_FFFFL;
+
+    private EntryCodec() {}
+
+    static void write(ByteBuf out, EntryState entry, TableShape table, ServerNames names) {
+        writeKey(out, entry.key());
+        for (Column column : table.columns()) {
+            writeValue(out, entry.data().get(column.type()), names);
+        }
+    }
+
+    private static void writeKey(ByteBuf out, Value key) {
+        switch (key) {
+            case Value.TextValue(String text) -> MessageWriter.text(out, text);
+            case Value.IntValue(long number) -> out.writeInt((int) number);
+            case Value.IpValue(IpAddress address) -> out.writeBytes(address.toBytes());
+            case Value.BinaryValue(byte[] octets) -> out.writeBytes(octets);
+            case Value.BoolValue _, Value.MethodValue _ ->
+                    throw new IllegalArgumentException("no key of a table: " + key);
+        }
+    }
+
+    private static void writeValue(ByteBuf out, @Nullable StoredValue value, ServerNames names) {
+        switch (value) {
+            case null -> throw new IllegalArgumentException("an entry without all its data");
+            case StoredValue.Name(String name) -> names.write(out, name);
+            case StoredValue.Numbers(List<Long> elements) ->
+                    elements.forEach(number -> Varint.write(out, number));
+            case StoredValue.Rates(List<StoredValue.Rate> elements) ->
+                    elements.forEach(
+                            rate -> {
+                                Varint.write(out, rate.ageMs());
+                                Varint.write(out, rate.current());
+                                Varint.write(out, rate.previous());
+                            });
+        }
+    }
+
+    /**
+     * An entry of another machine.
+     *
+     * @param own our table, which has keys as the other one
+     * @param theirs what the other machine stores
+     */
+    static EntryState read(
+            PeerMessage.Update update, TableShape own, TableShape theirs, ServerNames names)
+            throws PeerFault {
+        ByteBuf in = update.entry();
+        Value key = readKey(in, own);
+        Map<TableDataType, StoredValue> data = new EnumMap<>(TableDataType.class);
+        for (Column column : theirs.columns()) {
+            data.put(column.type(), readValue(in, column, names));
+        }
+        return new EntryState(0, key, update.expiresInMs().orElse(own.expireMs()), data);
+    }
+
+    private static Value readKey(ByteBuf in, TableShape table) throws PeerFault {
+        if (table.hasTextKeys()) {
+            return Value.of(MessageReader.text(in));
+        }
+        if (in.readableBytes() < table.keyLength()) {
+            throw PeerFault.malformed("a message that ends within a key");
+        }
+        if (table.hasIntegerKeys()) {
+            return Value.of(in.readInt() & INTEGER_BITS);
+        }
+        byte[] octets = new byte[table.keyLength()];
+        in.readBytes(octets);
+        return table.hasAddressKeys() ? Value.of(IpAddress.ofBytes(octets)) : Value.of(octets);
+    }
+
+    private static StoredValue readValue(ByteBuf in, Column column, ServerNames names)
+            throws PeerFault {
+        if (column.type() == TableDataType.SERVER_KEY) {
+            return new StoredValue.Name(names.read(in));
+        }
+        if (!column.type().isRate()) {
+            List<Long> numbers = new ArrayList<>();
+            for (int i = 0; i < column.elements(); i++) {
+                numbers.add(Varint.read(in));
+            }
+            return new StoredValue.Numbers(numbers);
+        }
+        List<StoredValue.Rate> rates = new ArrayList<>();
+        for (int i = 0; i < column.elements(); i++) {
+            // Clocks count in 32 bits there: a rate never used began "before" the clock did.
+            long ageMs = Varint.read(in) & INTEGER_BITS;
+            rates.add(new StoredValue.Rate(ageMs, Varint.read(in), Varint.read(in)));
+        }
+        return new StoredValue.Rates(rates);
+    }
+}

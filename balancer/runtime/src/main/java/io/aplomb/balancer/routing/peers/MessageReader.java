@@ -1,0 +1,156 @@
+package io.aplomb.balancer.routing.peers;
+
+import io.aplomb.balancer.expr.facts.TableDataType;
+import io.aplomb.balancer.routing.peers.PeerMessage.Complaint;
+import io.aplomb.balancer.routing.peers.PeerMessage.Control;
+import io.aplomb.balancer.routing.stick.Columns;
+import io.aplomb.balancer.routing.stick.Columns.Column;
+import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Octets to messages. */
+final class MessageReader {
+
+    /** HAProxy's own limit is its {@code tune.bufsize}, of 16 KiB unless changed. */
+    static final int MAX_CONTENT = 1 << 18;
+
+    /** Most elements of an array type (HAProxy manual, {@code gpc(<nb>)}). */
+    private static final int MAX_ELEMENTS = 100;
+
+    private static final int HEAD = 2;
+    private static final int MAX_LENGTH_OCTETS = 5;
+
+    private MessageReader() {}
+
+    /**
+     * The next message, or null if it has not arrived whole; the buffer is then as it was.
+     *
+     * @throws PeerFault for what is against the protocol
+     */
+    static @Nullable PeerMessage next(ByteBuf in) throws PeerFault {
+        if (in.readableBytes() < HEAD) {
+            return null;
+        }
+        int start = in.readerIndex();
+        int messageClass = in.readUnsignedByte();
+        int type = in.readUnsignedByte();
+        if (type < MessageWriter.WITH_CONTENT) {
+            return plain(messageClass, type);
+        }
+        ByteBuf content = content(in);
+        if (content == null) {
+            in.readerIndex(start);
+            return null;
+        }
+        return messageClass == MessageWriter.TABLE_CLASS
+                ? ofTable(type, content)
+                : new PeerMessage.Unknown();
+    }
+
+    private static PeerMessage plain(int messageClass, int type) throws PeerFault {
+        if (messageClass == MessageWriter.CONTROL_CLASS && type < Control.values().length) {
+            return Control.values()[type];
+        }
+        if (messageClass == MessageWriter.ERROR_CLASS && type < Complaint.values().length) {
+            return Complaint.values()[type];
+        }
+        if (messageClass == MessageWriter.RESERVED_CLASS) {
+            throw PeerFault.malformed("a message of the reserved class");
+        }
+        return new PeerMessage.Unknown();
+    }
+
+    private static @Nullable ByteBuf content(ByteBuf in) throws PeerFault {
+        int available = in.readableBytes();
+        long length;
+        try {
+            length = Varint.read(in);
+        } catch (PeerFault ended) {
+            if (available < MAX_LENGTH_OCTETS) {
+                return null;
+            }
+            throw ended;
+        }
+        if (length < 0 || length > MAX_CONTENT) {
+            throw PeerFault.tooLong(length);
+        }
+        return in.readableBytes() < length ? null : in.readSlice((int) length);
+    }
+
+    private static PeerMessage ofTable(int type, ByteBuf content) throws PeerFault {
+        return switch (type) {
+            case MessageWriter.UPDATE -> update(content, true, false);
+            case MessageWriter.NEXT_UPDATE -> update(content, false, false);
+            case MessageWriter.TIMED_UPDATE -> update(content, true, true);
+            case MessageWriter.NEXT_TIMED_UPDATE -> update(content, false, true);
+            case MessageWriter.DEFINITION -> new PeerMessage.Definition(definition(content));
+            case MessageWriter.SWITCH ->
+                    new PeerMessage.Switch(Varint.readInt(content, Integer.MAX_VALUE));
+            case MessageWriter.ACKNOWLEDGEMENT ->
+                    new PeerMessage.Acknowledgement(
+                            Varint.readInt(content, Integer.MAX_VALUE), fixed(content));
+            default -> new PeerMessage.Unknown();
+        };
+    }
+
+    private static PeerMessage update(ByteBuf content, boolean numbered, boolean timed)
+            throws PeerFault {
+        OptionalInt number = numbered ? OptionalInt.of(fixed(content)) : OptionalInt.empty();
+        OptionalLong expiresInMs =
+                timed
+                        ? OptionalLong.of(Integer.toUnsignedLong(fixed(content)))
+                        : OptionalLong.empty();
+        return new PeerMessage.Update(number, expiresInMs, content);
+    }
+
+    private static int fixed(ByteBuf content) throws PeerFault {
+        if (content.readableBytes() < Integer.BYTES) {
+            throw PeerFault.malformed("a message that ends within a number");
+        }
+        return content.readInt();
+    }
+
+    private static TableShape definition(ByteBuf content) throws PeerFault {
+        int id = Varint.readInt(content, Integer.MAX_VALUE);
+        String name = text(content);
+        int keyType = Varint.readInt(content, Integer.MAX_VALUE);
+        int keyLength = Varint.readInt(content, Integer.MAX_VALUE);
+        long stored = Varint.read(content);
+        // Version 2.0 ends here: such a machine stores no arrays.
+        long expireMs = content.isReadable() ? Varint.read(content) : 0;
+        List<Column> columns = new ArrayList<>();
+        for (int number = 0; number < Columns.ORDER.size(); number++) {
+            if ((stored & (1L << number)) != 0) {
+                columns.add(column(number, content));
+            }
+        }
+        return new TableShape(id, name, keyType, keyLength, columns, expireMs);
+    }
+
+    private static Column column(int number, ByteBuf content) throws PeerFault {
+        TableDataType type = Columns.ORDER.get(number);
+        if (!type.isArray() && (!type.isRate() || !content.isReadable())) {
+            return new Column(type, 1, 0);
+        }
+        if (Varint.read(content) != number) {
+            throw PeerFault.malformed("parameters of another data type than " + type.keyword());
+        }
+        int elements = type.isArray() ? Varint.readInt(content, MAX_ELEMENTS) : 1;
+        long periodMs = type.isRate() ? Varint.read(content) : 0;
+        return new Column(type, elements, periodMs);
+    }
+
+    /** A text with its length before it. */
+    static String text(ByteBuf content) throws PeerFault {
+        int length = Varint.readInt(content, MAX_CONTENT);
+        if (content.readableBytes() < length) {
+            throw PeerFault.malformed("a message that ends within a text");
+        }
+        return content.readString(length, StandardCharsets.ISO_8859_1);
+    }
+}

@@ -1,0 +1,59 @@
+package io.aplomb.balancer.routing.persist;
+
+import io.aplomb.balancer.model.Captures;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.http.Cookies;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** {@code capture cookie}: keeps the first cookie of that name, with its name, for the log. */
+public final class CookieCapture {
+
+    private CookieCapture() {}
+
+    /** Of the Cookie fields. */
+    public static void ofRequest(HttpHead request, Stream stream) {
+        Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
+        String found =
+                wanted == null
+                        ? null
+                        : find(request, from -> request.indexOf(FieldName.COOKIE, from), wanted);
+        if (found != null) {
+            stream.captures().requestCookie(cut(found, stream));
+        }
+    }
+
+    /** Of the Set-Cookie fields, without attributes. */
+    public static void ofResponse(HttpHead response, Stream stream) {
+        Captures.Cookie wanted = stream.frontendRuntime().part().captures().cookie();
+        String found =
+                wanted == null
+                        ? null
+                        : find(response, from -> Cookies.nextSetting(response, from), wanted);
+        if (found != null) {
+            stream.captures().responseCookie(cut(found, stream));
+        }
+    }
+
+    /** {@code tune.http.cookielen}. */
+    private static String cut(String cookie, Stream stream) {
+        int most = stream.proxies().config().global().tuning().cookieLength();
+        return cookie.substring(0, Math.min(cookie.length(), most));
+    }
+
+    private static @Nullable String find(
+            HttpHead head, IntUnaryOperator nextField, Captures.Cookie wanted) {
+        Cookies cookies = new Cookies();
+        cookies.removeBlanks(head);
+        String prefix = wanted.prefix() ? wanted.name() : wanted.name() + "=";
+        for (int i = nextField.applyAsInt(0); i >= 0; i = nextField.applyAsInt(i + 1)) {
+            String pair = cookies.pairStartingWith(head, i, prefix);
+            if (pair != null) {
+                return pair.substring(0, Math.min(pair.length(), wanted.maxLength()));
+            }
+        }
+        return null;
+    }
+}

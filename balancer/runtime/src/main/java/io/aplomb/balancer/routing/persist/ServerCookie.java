@@ -1,0 +1,56 @@
+package io.aplomb.balancer.routing.persist;
+
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.base.hash.XxHash;
+import io.aplomb.base.net.IpAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/** The value that names a server in the persistence cookie. */
+public final class ServerCookie {
+
+    private ServerCookie() {}
+
+    /** The configured value, or with {@code dynamic} one made of the address; null for none. */
+    public static @Nullable String of(ServerRuntime server) {
+        String configured = server.config().cookie();
+        String key = server.backendRuntime().dynamicCookies().key();
+        return configured != null || key == null ? configured : dynamic(server, key);
+    }
+
+    /** The server a value names, usable ones first; null when none has it. */
+    static @Nullable ServerRuntime find(BackendRuntime backend, String value, boolean evenIfDown) {
+        ServerRuntime found = null;
+        for (ServerRuntime server : backend.servers()) {
+            if (value.equals(of(server))) {
+                if (evenIfDown || server.isUp()) {
+                    return server;
+                }
+                found = found == null ? server : found;
+            }
+        }
+        return found;
+    }
+
+    /** Manual 4.2 "dynamic-cookie-key": a hash of the key, the address and the port. */
+    private static @Nullable String dynamic(ServerRuntime server, String key) {
+        IpAddress address = server.address();
+        if (address == null) {
+            return null;
+        }
+        // From a file it comes as octets, from the runtime socket as text.
+        byte[] keyBytes = Octets.decodeUtf8(key).getBytes(StandardCharsets.UTF_8);
+        byte[] addressBytes = address.toBytes();
+        ByteBuffer input =
+                ByteBuffer.allocate(keyBytes.length + addressBytes.length + Integer.BYTES)
+                        .order(ByteOrder.BIG_ENDIAN)
+                        .put(keyBytes)
+                        .put(addressBytes)
+                        .putInt(server.port());
+        return String.format("%016x", XxHash.hash64(input.array(), 0));
+    }
+}

@@ -1,0 +1,100 @@
+package io.aplomb.balancer.routing.rules;
+
+import io.aplomb.balancer.expr.value.Regexes;
+import io.aplomb.balancer.expr.value.Replacement;
+import io.aplomb.balancer.model.HttpAction;
+import io.aplomb.balancer.model.HttpAction.DeleteHeader;
+import io.aplomb.balancer.model.HttpAction.ReplaceHeader;
+import io.aplomb.balancer.state.names.ConfiguredNames;
+import io.aplomb.http.Authority;
+import io.aplomb.http.FieldName;
+import io.aplomb.http.HttpHead;
+import io.aplomb.http.ListValue;
+import java.util.Locale;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The actions on header fields (manual 4.2 "http-request add-header" and on). Each returns false
+ * when the head has no room or the text does not fit into a field: a failed rewrite.
+ */
+final class HeaderEdits {
+
+    private HeaderEdits() {}
+
+    static boolean add(HttpHead head, HttpAction.AddHeader action, Scratch scratch) {
+        return head.add(ConfiguredNames.field(action.name()), scratch.render(action.value()))
+                && followed(head, action.name());
+    }
+
+    static boolean set(HttpHead head, HttpAction.SetHeader action, Scratch scratch) {
+        return head.set(ConfiguredNames.field(action.name()), scratch.render(action.value()))
+                && followed(head, action.name());
+    }
+
+    static void delete(HttpHead head, DeleteHeader action) {
+        if (action.match() == DeleteHeader.NameMatch.STR) {
+            head.remove(ConfiguredNames.field(action.name()));
+            return;
+        }
+        for (int i = head.fieldCount() - 1; i >= 0; i--) {
+            if (nameMatches(head.name(i).toLowerCase(Locale.ROOT), action)) {
+                head.removeAt(i);
+            }
+        }
+    }
+
+    private static boolean nameMatches(String name, DeleteHeader action) {
+        String wanted = action.name().toLowerCase(Locale.ROOT);
+        Pattern pattern = action.pattern();
+        return switch (action.match()) {
+            case STR -> name.equals(wanted);
+            case BEG -> name.startsWith(wanted);
+            case END -> name.endsWith(wanted);
+            case SUB -> name.contains(wanted);
+            case REG -> pattern != null && Regexes.search(pattern, name) != null;
+        };
+    }
+
+    static boolean replace(HttpHead head, ReplaceHeader action, Scratch scratch) {
+        FieldName name = ConfiguredNames.field(action.name());
+        for (int i = head.indexOf(name); i >= 0; i = head.indexOf(name, i + 1)) {
+            String value = head.value(i);
+            String edited =
+                    action.eachValue()
+                            ? replaceEach(value, action, scratch)
+                            : replaceWhole(value, action, scratch);
+            if (!edited.equals(value) && !head.setValueAt(i, edited)) {
+                return false;
+            }
+        }
+        return followed(head, action.name());
+    }
+
+    private static boolean followed(HttpHead head, String name) {
+        return !name.equalsIgnoreCase("host") || Authority.followHost(head);
+    }
+
+    /** A value that matches anywhere, less the blanks a rule gave it, is replaced as a whole. */
+    private static String replaceWhole(String value, ReplaceHeader action, Scratch scratch) {
+        Matcher matcher = Regexes.search(action.pattern(), value.trim());
+        return matcher != null
+                ? Replacement.expand(matcher, scratch.render(action.replacement()))
+                : value;
+    }
+
+    /** The blanks around an element go with it when it is replaced, as in HAProxy. */
+    private static String replaceEach(String value, ReplaceHeader action, Scratch scratch) {
+        StringJoiner out = new StringJoiner(",");
+        for (String raw : ListValue.elements(value)) {
+            String element = raw.strip();
+            Matcher matcher = Regexes.search(action.pattern(), element);
+            out.add(
+                    matcher != null
+                            ? Replacement.expand(matcher, scratch.render(action.replacement()))
+                            : raw);
+        }
+        return out.toString();
+    }
+}

@@ -1,0 +1,468 @@
+package io.aplomb.balancer.routing.stick;
+
+import io.aplomb.balancer.expr.facts.TableDataType;
+import io.aplomb.balancer.expr.facts.TableEntry;
+import io.aplomb.balancer.expr.value.SampleType;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.StickTableSpec;
+import io.aplomb.balancer.routing.stream.TrackingTable;
+import io.aplomb.base.Check;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@code stick-table}: keys with their data, bounded in number and in time.
+ *
+ * <p>An entry expires {@code expire} after it was last touched, unless a stream tracks it. When the
+ * table is full the entry touched least recently that nobody tracks makes room; with {@code
+ * nopurge}, or if all are tracked, the new key is refused. The entries nobody tracks stand in order
+ * of their last touch, so both ends take constant time.
+ *
+ * <p>Any thread; one lock a table, held for one operation on one entry (the displays walk all).
+ */
+public final class StickTable implements TrackingTable {
+
+    private final StickTableSpec spec;
+    private final StickKey keys;
+    private final Columns columns;
+    private final LongSupplier monotonicMs;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<Value, StickEntry> entries = new HashMap<>();
+    private final LinkedHashMap<Value, StickEntry> idle = new LinkedHashMap<>();
+    private final @Nullable ChangeOrder changes;
+    private volatile Runnable changeWaits = () -> {};
+    private boolean untold;
+    private long sequence;
+
+    /**
+     * An empty table that reads its time, in milliseconds that never go back, from the supplier.
+     */
+    public StickTable(StickTableSpec spec, LongSupplier monotonicMs) {
+        this.spec = spec;
+        this.keys = new StickKey(spec.keyType(), spec.keyLength());
+        this.columns = new Columns(spec.stores());
+        this.monotonicMs = monotonicMs;
+        this.changes = spec.peers() == null ? null : new ChangeOrder();
+    }
+
+    @Override
+    public StickTableSpec spec() {
+        return spec;
+    }
+
+    /** What its entries hold. */
+    public Columns columns() {
+        return columns;
+    }
+
+    // TableView
+
+    @Override
+    public String name() {
+        return spec.name();
+    }
+
+    @Override
+    public SampleType keyType() {
+        return keys.sampleType();
+    }
+
+    @Override
+    public @Nullable TableEntry lookup(Value key) {
+        return locked(nowMs -> find(key, nowMs));
+    }
+
+    @Override
+    public @Nullable TableEntry obtain(Value key) {
+        return locked(
+                nowMs -> {
+                    StickEntry entry = findOrMake(key, nowMs);
+                    if (entry != null) {
+                        touch(entry, nowMs);
+                    }
+                    return entry;
+                });
+    }
+
+    @Override
+    public long used() {
+        Long count = locked(nowMs -> (long) entries.size());
+        return count == null ? 0 : count;
+    }
+
+    @Override
+    public long available() {
+        return Math.max(0, spec.size() - used());
+    }
+
+    // TrackingTable
+
+    @Override
+    public @Nullable TableEntry track(Value key) {
+        return locked(
+                nowMs -> {
+                    StickEntry entry = findOrMake(key, nowMs);
+                    if (entry != null) {
+                        entry.trackerCount(entry.trackerCount() + 1);
+                        touch(entry, nowMs);
+                    }
+                    return entry;
+                });
+    }
+
+    @Override
+    public void release(TableEntry entry) {
+        locked(
+                nowMs -> {
+                    StickEntry own = own(entry);
+                    Check.argument(own.trackerCount() > 0, "released more often than tracked");
+                    own.trackerCount(own.trackerCount() - 1);
+                    touch(own, nowMs);
+                    return null;
+                });
+    }
+
+    @Override
+    public void count(TableEntry entry, TableDataType type, int element, long amount) {
+        locked(
+                nowMs -> {
+                    own(entry).add(type, element, amount, nowMs);
+                    TableDataType rate = Columns.rateBeside(type);
+                    if (rate != null) {
+                        own(entry).add(rate, element, amount, nowMs);
+                    }
+                    changed(own(entry));
+                    return null;
+                });
+    }
+
+    @Override
+    public void store(TableEntry entry, TableDataType type, int index, long value) {
+        locked(
+                nowMs -> {
+                    own(entry).write(type, index, value, nowMs);
+                    touch(own(entry), nowMs);
+                    return null;
+                });
+    }
+
+    @Override
+    public void storeServer(TableEntry entry, long id, String serverName) {
+        locked(
+                nowMs -> {
+                    own(entry).write(TableDataType.SERVER_ID, 0, id, nowMs);
+                    own(entry).serverName(serverName);
+                    touch(own(entry), nowMs);
+                    return null;
+                });
+    }
+
+    @Override
+    public @Nullable String serverName(TableEntry entry) {
+        return locked(nowMs -> own(entry).serverName());
+    }
+
+    // Administration
+
+    /** What happened to an entry that was to be removed. */
+    public enum Removal {
+        REMOVED,
+        ABSENT,
+        IN_USE
+    }
+
+    /** Removes one key, unless a stream tracks it. */
+    public Removal remove(Value key) {
+        Removal result =
+                locked(
+                        nowMs -> {
+                            StickEntry entry = find(key, nowMs);
+                            if (entry == null) {
+                                return Removal.ABSENT;
+                            }
+                            if (entry.trackerCount() > 0) {
+                                return Removal.IN_USE;
+                            }
+                            discard(entry);
+                            return Removal.REMOVED;
+                        });
+        return result == null ? Removal.ABSENT : result;
+    }
+
+    /** Removes all entries that pass the filter and that no stream tracks. */
+    public void removeAll(EntryFilter filter) {
+        locked(
+                nowMs -> {
+                    for (StickEntry entry : List.copyOf(idle.values())) {
+                        if (filter.accepts(entry, nowMs)) {
+                            discard(entry);
+                        }
+                    }
+                    return null;
+                });
+    }
+
+    /** The type of its keys as the configuration writes it. */
+    public String typeName() {
+        return keys.typeName();
+    }
+
+    /** "# table: t, type: ip, size:204800, used:1". */
+    public String header() {
+        return "# table: %s, type: %s, size:%d, used:%d\n"
+                .formatted(name(), keys.typeName(), spec.size(), used());
+    }
+
+    /** The lines of all entries that pass the filter, in order of their keys. */
+    public String lines(EntryFilter filter) {
+        String lines =
+                locked(
+                        nowMs -> {
+                            List<StickEntry> sorted = new ArrayList<>(entries.values());
+                            sorted.sort((a, b) -> StickKey.compare(a.key(), b.key()));
+                            var text = new StringBuilder();
+                            for (StickEntry entry : sorted) {
+                                if (filter.accepts(entry, nowMs)) {
+                                    text.append(EntryLine.of(entry, this, nowMs));
+                                }
+                            }
+                            return text.toString();
+                        });
+        return lines == null ? "" : lines;
+    }
+
+    /** The line of one key, or null if there is none. */
+    public @Nullable String line(Value key) {
+        return locked(
+                nowMs -> {
+                    StickEntry entry = find(key, nowMs);
+                    return entry == null ? null : EntryLine.of(entry, this, nowMs);
+                });
+    }
+
+    /** True if this data is stored. */
+    public boolean stores(TableDataType type) {
+        return columns.column(type) != null;
+    }
+
+    /** A text from the command socket as a key, or null if it is none of this table. */
+    public @Nullable Value key(String text) {
+        Value key = keys.of(Value.of(text));
+        // Unlike a sample, a number is not cut to fit.
+        return key instanceof Value.IntValue(long number) && !text.matches("0*" + number)
+                ? null
+                : key;
+    }
+
+    // Other machines
+
+    /** Who is called, on the thread that changes an entry, when there is something to tell. */
+    public void onChange(Runnable listener) {
+        changeWaits = listener;
+    }
+
+    /** The number of the last change made here; 0 without any, or if the table is not shared. */
+    public long latestChange() {
+        Long latest = locked(_ -> changes == null ? 0L : changes.latest());
+        return latest == null ? 0 : latest;
+    }
+
+    /**
+     * Entries in order of their last change. Those learnt from other machines come before number 0,
+     * those changed here after it.
+     *
+     * @param after {@link Long#MIN_VALUE} to begin with all
+     * @param upTo the last one wanted
+     */
+    public List<EntryState> changes(long after, long upTo, int limit) {
+        List<EntryState> states =
+                locked(
+                        nowMs ->
+                                changes == null
+                                        ? List.of()
+                                        : changes.told(after, upTo, limit).stream()
+                                                .map(entry -> state(entry, nowMs))
+                                                .toList());
+        return states == null ? List.of() : states;
+    }
+
+    private EntryState state(StickEntry entry, long nowMs) {
+        return new EntryState(
+                entry.changeNumber(), entry.key(), expiresInMs(entry, nowMs), entry.state(nowMs));
+    }
+
+    /**
+     * How an entry of another machine comes here.
+     *
+     * @param snapshot as part of all that the peer has, which may lack changes that are on their
+     *     way; else as a change of its own, which it tells all others too
+     */
+    public record Origin(String peer, boolean snapshot) {
+        private static final Origin FORMER_TABLE = new Origin("", true);
+
+        private boolean replaces(StickEntry entry) {
+            return !snapshot || entry.announcer() == null || peer.equals(entry.announcer());
+        }
+    }
+
+    /**
+     * Takes over an entry of another machine; nothing if the table is full. A snapshot does not
+     * replace what somebody else has announced: nobody would repeat the change that it undoes.
+     *
+     * <p>What is learnt may expire before entries that stand in front of it. It is then not found
+     * any more, and makes room when its turn comes.
+     */
+    public void learn(EntryState state, Origin origin) {
+        locked(
+                nowMs -> {
+                    StickEntry entry = findOrMake(state.key(), nowMs);
+                    if (entry != null && origin.replaces(entry)) {
+                        if (!origin.snapshot()) {
+                            entry.announcedBy(origin.peer());
+                        }
+                        state.data().forEach((type, value) -> entry.restore(type, value, nowMs));
+                        place(entry);
+                        long leftMs = Math.min(spec.expireMs(), state.expiresInMs());
+                        entry.touch(leftMs == 0 ? nowMs : nowMs - spec.expireMs() + leftMs);
+                        if (changes != null) {
+                            changes.learnt(entry);
+                        }
+                    }
+                    return null;
+                });
+    }
+
+    /** Takes over what a former table held, if its keys can be keys of this one. */
+    public void continueFrom(StickTable former) {
+        if (!keys.equals(former.keys)) {
+            return;
+        }
+        List<StickEntry> inOrder = former.locked(_ -> former.byLastTouch());
+        for (StickEntry entry : inOrder == null ? List.<StickEntry>of() : inOrder) {
+            // One at a time: the former table is still in use.
+            EntryState state = former.locked(nowMs -> former.state(entry, nowMs));
+            if (state != null) {
+                learn(state, Origin.FORMER_TABLE);
+            }
+        }
+    }
+
+    private List<StickEntry> byLastTouch() {
+        List<StickEntry> all = new ArrayList<>(idle.values());
+        entries.values().stream().filter(entry -> entry.trackerCount() > 0).forEach(all::add);
+        return all;
+    }
+
+    // Inside
+
+    void changed(StickEntry entry) {
+        if (changes != null && entries.get(entry.key()) == entry) {
+            untold |= changes.changed(entry);
+        }
+    }
+
+    long expiresInMs(StickEntry entry, long nowMs) {
+        return spec.expireMs() == 0 ? 0 : Math.max(0, entry.touchedMs() + spec.expireMs() - nowMs);
+    }
+
+    /** Runs under the lock, after the expired entries are gone. */
+    <T extends @Nullable Object> T locked(LongFunction<T> operation) {
+        boolean tell = false;
+        lock.lock();
+        try {
+            long nowMs = monotonicMs.getAsLong();
+            expire(nowMs);
+            return operation.apply(nowMs);
+        } finally {
+            tell = untold;
+            untold = false;
+            lock.unlock();
+            if (tell) {
+                changeWaits.run();
+            }
+        }
+    }
+
+    private void expire(long nowMs) {
+        if (spec.expireMs() == 0) {
+            return;
+        }
+        while (!idle.isEmpty()) {
+            StickEntry oldest = idle.firstEntry().getValue();
+            if (!isExpired(oldest, nowMs)) {
+                return;
+            }
+            discard(oldest);
+        }
+    }
+
+    private boolean isExpired(StickEntry entry, long nowMs) {
+        return spec.expireMs() > 0
+                && entry.trackerCount() == 0
+                && nowMs - entry.touchedMs() >= spec.expireMs();
+    }
+
+    private @Nullable StickEntry find(Value key, long nowMs) {
+        Value own = keys.of(key);
+        StickEntry entry = own == null ? null : entries.get(own);
+        if (entry != null && isExpired(entry, nowMs)) {
+            discard(entry);
+            return null;
+        }
+        return entry;
+    }
+
+    private @Nullable StickEntry findOrMake(Value key, long nowMs) {
+        StickEntry known = find(key, nowMs);
+        Value own = keys.of(key);
+        if (known != null || own == null) {
+            return known;
+        }
+        if (entries.size() >= spec.size()) {
+            if (spec.noPurge() || idle.isEmpty()) {
+                return null;
+            }
+            discard(idle.firstEntry().getValue());
+        }
+        var entry = new StickEntry(this, own, sequence++, nowMs);
+        entries.put(own, entry);
+        return entry;
+    }
+
+    private void touch(StickEntry entry, long nowMs) {
+        entry.touch(nowMs);
+        place(entry);
+        changed(entry);
+    }
+
+    private void place(StickEntry entry) {
+        if (entry.trackerCount() > 0) {
+            idle.remove(entry.key());
+        } else if (entries.containsKey(entry.key())) {
+            idle.putLast(entry.key(), entry);
+        }
+    }
+
+    private void discard(StickEntry entry) {
+        entries.remove(entry.key());
+        idle.remove(entry.key());
+        if (changes != null) {
+            changes.forget(entry);
+        }
+    }
+
+    private StickEntry own(TableEntry entry) {
+        if (entry instanceof StickEntry own) {
+            return own;
+        }
+        throw new IllegalArgumentException("an entry of another kind of table");
+    }
+}

@@ -1,0 +1,35 @@
+package io.aplomb.balancer.routing.stream;
+
+import io.aplomb.balancer.expr.facts.VariableName;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.GlobalSettings;
+import java.util.HashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The {@code proc.} variables: one set for the process, kept over reloads. Any thread. */
+public final class ProcessVariables {
+    private final AtomicLong totalBytes = new AtomicLong();
+    private final VariableStore store = new VariableStore(new ConcurrentHashMap<>(), totalBytes);
+
+    /** The value, or null. */
+    public @Nullable Value get(VariableName name) {
+        return store.get(name);
+    }
+
+    /** Sets it if there is room. */
+    public synchronized void set(
+            VariableName name, Value value, GlobalSettings.VariableLimits limits) {
+        store.set(name, value, limits);
+    }
+
+    synchronized void unset(VariableName name) {
+        store.unset(name);
+    }
+
+    /** A store for another scope, which counts towards the same total. */
+    VariableStore newStore() {
+        return new VariableStore(new HashMap<>(), totalBytes);
+    }
+}

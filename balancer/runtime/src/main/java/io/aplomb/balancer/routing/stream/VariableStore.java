@@ -1,0 +1,84 @@
+package io.aplomb.balancer.routing.stream;
+
+import io.aplomb.balancer.expr.facts.VariableName;
+import io.aplomb.balancer.expr.value.Value;
+import io.aplomb.balancer.model.GlobalSettings;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The variables of one scope, within the sizes of {@code tune.vars.*}. One writer at a time. */
+final class VariableStore {
+    /** What a variable costs besides its text, as in HAProxy. */
+    private static final int OVERHEAD_BYTES = 72;
+
+    private final Map<String, Value> values;
+    private final AtomicLong total;
+    private long bytes;
+
+    /**
+     * This store's part of the total, which all threads share and so is counted only under a limit.
+     */
+    private long countedBytes;
+
+    VariableStore(Map<String, Value> values, AtomicLong total) {
+        this.values = values;
+        this.total = total;
+    }
+
+    @Nullable Value get(VariableName name) {
+        return values.get(name.name());
+    }
+
+    /** A value for which there is no room leaves the variable unset. */
+    void set(VariableName name, Value value, GlobalSettings.VariableLimits limits) {
+        long needed = bytes - sizeOf(get(name)) + sizeOf(value);
+        int limit = limits.scopeBytes().getOrDefault(name.scope(), 0);
+        if ((limit > 0 && needed > limit)
+                || (limits.totalBytes() > 0 && count(needed) > limits.totalBytes())) {
+            unset(name);
+            return;
+        }
+        values.put(name.name(), value);
+        bytes = needed;
+    }
+
+    /** Takes the values of another store of the same scope, which are within its limit. */
+    void copyFrom(VariableStore other) {
+        clear();
+        values.putAll(other.values);
+        bytes = other.bytes;
+    }
+
+    void unset(VariableName name) {
+        shrinkTo(bytes - sizeOf(values.remove(name.name())));
+    }
+
+    void clear() {
+        values.clear();
+        shrinkTo(0);
+    }
+
+    private void shrinkTo(long newBytes) {
+        bytes = newBytes;
+        if (countedBytes > newBytes) {
+            count(newBytes);
+        }
+    }
+
+    private long count(long newBytes) {
+        long all = total.addAndGet(newBytes - countedBytes);
+        countedBytes = newBytes;
+        return all;
+    }
+
+    private static long sizeOf(@Nullable Value value) {
+        return switch (value) {
+            case null -> 0;
+            case Value.TextValue(String text) -> OVERHEAD_BYTES + text.length();
+            case Value.BinaryValue(byte[] octets) -> OVERHEAD_BYTES + octets.length;
+            case Value.BoolValue _, Value.IntValue _, Value.IpValue _, Value.MethodValue _ ->
+                    OVERHEAD_BYTES;
+        };
+    }
+}

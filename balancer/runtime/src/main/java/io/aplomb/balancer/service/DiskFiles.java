@@ -1,0 +1,63 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.balancer.nginx.NginxFiles;
+import io.aplomb.balancer.tls.StartupFiles;
+import io.aplomb.base.Bytes;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The files of this machine, relative ones from the folder the program was told to work in.
+ *
+ * @param directory absolute
+ */
+public record DiskFiles(Path directory) implements NginxFiles {
+
+    @Override
+    public @Nullable String address(String host) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(host))
+                    .filter(Inet4Address.class::isInstance)
+                    .map(InetAddress::getHostAddress)
+                    .findFirst()
+                    .orElse(null);
+        } catch (UnknownHostException _) {
+            return null;
+        }
+    }
+
+    @Override
+    public Kind kind(String path) {
+        Path place = directory.resolve(path);
+        if (StartupFiles.isDirectory(place)) {
+            return Kind.DIRECTORY;
+        }
+        return StartupFiles.isReadable(place) ? Kind.FILE : Kind.ABSENT;
+    }
+
+    @Override
+    public Content read(String path) {
+        try {
+            return new Content.Octets(Bytes.of(StartupFiles.current(directory.resolve(path))));
+        } catch (NoSuchFileException e) {
+            return new Content.Unreadable("No such file or directory");
+        } catch (AccessDeniedException e) {
+            return new Content.Unreadable("Permission denied");
+        } catch (IOException e) {
+            return new Content.Unreadable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public List<String> matching(String pattern) {
+        return Globs.matching(directory.resolve(pattern)).stream().map(Path::toString).toList();
+    }
+}

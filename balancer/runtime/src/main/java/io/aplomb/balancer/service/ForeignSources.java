@@ -1,0 +1,58 @@
+package io.aplomb.balancer.service;
+
+import static io.aplomb.linux.Capabilities.Capability.CAP_NET_ADMIN;
+import static io.aplomb.linux.Capabilities.Capability.CAP_NET_RAW;
+
+import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.model.ConnectOptions;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.linux.Capabilities;
+import java.io.IOException;
+import java.util.Optional;
+
+/** {@code usesrc} takes a privilege for each connection: without it no server would be reached. */
+final class ForeignSources {
+
+    private ForeignSources() {}
+
+    /**
+     * Why this process cannot serve a configuration.
+     *
+     * @param leavesRoot whether it is about to, and so to lose all capabilities
+     */
+    static Optional<String> refusal(ProxyConfig config, boolean leavesRoot) {
+        return config.proxies().stream()
+                .filter(ForeignSources::asksForOne)
+                .findFirst()
+                .filter(_ -> leavesRoot || !permitted())
+                .map(ForeignSources::advice);
+    }
+
+    private static String advice(Proxy proxy) {
+        return "'usesrc' in '"
+                + proxy.name()
+                + "' needs root, CAP_NET_RAW or CAP_NET_ADMIN while the program runs: remove 'user'"
+                + " and 'uid', and let the service manager choose the user (systemd: User= and"
+                + " AmbientCapabilities=CAP_NET_RAW)";
+    }
+
+    private static boolean asksForOne(Proxy proxy) {
+        BackendPart backend = proxy.backend();
+        return backend != null && backend.servers().stream().anyMatch(ForeignSources::asksForOne);
+    }
+
+    private static boolean asksForOne(Server server) {
+        ConnectOptions.Source source = server.connect().source();
+        return source != null && source.foreign() != null;
+    }
+
+    private static boolean permitted() {
+        try {
+            return Capabilities.missing(CAP_NET_RAW, CAP_NET_ADMIN).size() < 2;
+        } catch (IOException unknown) {
+            return true;
+        }
+    }
+}

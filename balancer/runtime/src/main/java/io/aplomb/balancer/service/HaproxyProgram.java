@@ -1,0 +1,508 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.balancer.admin.MasterControl;
+import io.aplomb.balancer.engine.ProxyServer;
+import io.aplomb.balancer.engine.ServerOptions;
+import io.aplomb.balancer.engine.ServerStartException;
+import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
+import io.aplomb.balancer.haproxy.compile.LoadOptions;
+import io.aplomb.balancer.haproxy.compile.LoadResult;
+import io.aplomb.balancer.haproxy.syntax.ConfigSource;
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.balancer.model.Lifecycle;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.nginx.compile.NginxConfig;
+import io.aplomb.balancer.service.cli.ConfigurationFiles;
+import io.aplomb.balancer.service.cli.ProxyProgram;
+import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
+import io.aplomb.balancer.service.cli.ProxyProgram.Reload;
+import io.aplomb.balancer.service.cli.ProxyProgram.Setup;
+import io.aplomb.balancer.service.cli.ProxyProgram.StartException;
+import io.aplomb.balancer.service.cli.ProxyRun;
+import io.aplomb.balancer.tls.StartupFiles;
+import io.aplomb.balancer.transport.InheritedSockets;
+import io.aplomb.balancer.transport.SocketTransfer;
+import io.aplomb.balancer.transport.Transport;
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Severity;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.host.control.Desk;
+import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.process.Privileges;
+import io.aplomb.linux.ProcessFlags;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code haproxy.cfg} or {@code nginx.conf} served by the data path. */
+public final class HaproxyProgram implements ProxyProgram {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HaproxyProgram.class);
+    private static final int AUTOMATIC_LOOPS = 0;
+
+    /** In the timeline. */
+    private static final String NAME = "aplomb proxy";
+
+    private final String version;
+
+    public HaproxyProgram(String version) {
+        this.version = version;
+    }
+
+    @Override
+    public Loaded load(Setup setup) {
+        return load(setup, Map.of());
+    }
+
+    /** What the files say, unless they have errors. */
+    static Optional<ProxyConfig> configuration(Setup setup) {
+        return Optional.ofNullable(new HaproxyProgram("").load(setup, Map.of()).config);
+    }
+
+    /**
+     * @param instead octets that count instead of those of a file
+     */
+    private LoadedConfiguration load(Setup setup, Map<Path, byte[]> instead) {
+        List<ConfigSource> sources = new ArrayList<>();
+        for (Path name : setup.files()) {
+            Path reading = name;
+            try {
+                for (Path file : ConfigurationFiles.current(name)) {
+                    reading = file;
+                    sources.add(source(file, instead.get(file.toAbsolutePath())));
+                }
+            } catch (IOException e) {
+                return unloadable(setup, "%s: cannot be read: %s".formatted(reading, e));
+            }
+        }
+        String host = hostName();
+        DiskFiles files = new DiskFiles(setup.directory());
+        LoadOptions options =
+                new LoadOptions(
+                        host,
+                        setup.localPeer().orElse(host),
+                        setup.maxConnections().orElse(0),
+                        setup.defaultProxyMaxConnections().orElse(0),
+                        setup.debugFlags());
+        LoadResult result =
+                NginxConfig.isLanguageOf(sources)
+                        ? NginxConfig.load(sources, files, options)
+                        : HaproxyConfig.load(
+                                sources, MasterSocket.environment(setup), files, options);
+        if (result.config() != null && lacksMaster(setup, result.config())) {
+            return unloadable(
+                    setup,
+                    "Can't use a 'program' section without master worker mode: add -W, or 'master-worker' in global.");
+        }
+        return new LoadedConfiguration(
+                setup,
+                sources.stream()
+                        .map(each -> Path.of(each.name()).toAbsolutePath().toString())
+                        .toList(),
+                result.config(),
+                result.diagnostics().stream().map(HaproxyProgram::notice).toList());
+    }
+
+    private LoadedConfiguration unloadable(Setup setup, String why) {
+        return new LoadedConfiguration(
+                setup, List.of(), null, List.of(new Notice(Severity.ALERT, why)));
+    }
+
+    private static ConfigSource source(Path file, byte @Nullable [] given) throws IOException {
+        byte[] octets = given == null ? read(file) : given;
+        return new ConfigSource(file.toString(), new String(octets, StandardCharsets.ISO_8859_1));
+    }
+
+    /** Where it cannot be seen whether the file was replaced, a reload must not seem to succeed. */
+    private static byte[] read(Path file) throws IOException {
+        return Files.exists(file) ? StartupFiles.bytes(file) : StartupFiles.current(file);
+    }
+
+    private static Notice unchecked(Path file) {
+        return new Notice(
+                Severity.WARNING,
+                file
+                        + " is still the file that was read last: the 'user' of the process may not enter its directory. If another file has taken its name, restart.");
+    }
+
+    private static boolean lacksMaster(Setup setup, ProxyConfig config) {
+        Lifecycle lifecycle = config.global().process().lifecycle();
+        return !lifecycle.programs().isEmpty() && !lifecycle.masterWorker() && !setup.master();
+    }
+
+    /** {@code -x}. As in HAProxy, only master mode goes on without them. */
+    private static InheritedSockets inherit(Setup setup, boolean master) throws StartException {
+        if (setup.formerSocket().isEmpty()) {
+            return InheritedSockets.none();
+        }
+        Path socket = setup.directory().resolve(setup.formerSocket().get());
+        try {
+            return SocketTransfer.fetch(socket);
+        } catch (IOException refused) {
+            String why =
+                    "Failed to get the sockets from the old process! %s: %s"
+                            .formatted(socket, refused.getMessage());
+            if (!master) {
+                throw new StartException(why, refused);
+            }
+            LOG.warn("{}", why);
+            return InheritedSockets.none();
+        }
+    }
+
+    /** What would fail later fails here, before a former process is told to end. */
+    private static void prepareProcess(ProxyConfig config) throws StartException {
+        GlobalSettings global = config.global();
+        try {
+            boolean leavesRoot = Privileges.successor(identity(global.process())).isPresent();
+            Optional<String> unfit = ForeignSources.refusal(config, leavesRoot);
+            if (unfit.isPresent()) {
+                throw new StartException(unfit.get());
+            }
+        } catch (IOException unknown) {
+            throw new StartException(String.valueOf(unknown.getMessage()), unknown);
+        }
+        for (Notice notice : KernelLimits.apply(global)) {
+            if (notice.severity() == Severity.ALERT) {
+                throw new StartException(notice.text());
+            }
+            LOG.warn("{}", notice.text());
+        }
+    }
+
+    /** As in HAProxy, only master mode leaves a process that is root. */
+    private static RootAccess keepRoot(Setup setup, GlobalSettings global) throws StartException {
+        RootAccess root = new RootAccess();
+        try {
+            Privileges.successor(identity(global.process()))
+                    .ifPresent(user -> root.keep(user, global.threads(), setup));
+            return root;
+        } catch (IOException unknown) {
+            throw new StartException(String.valueOf(unknown.getMessage()), unknown);
+        }
+    }
+
+    private static Privileges.Identity identity(GlobalSettings.ProcessSettings process) {
+        return new Privileges.Identity(
+                process.user(), process.group(), process.uid(), process.gid());
+    }
+
+    private static Notice notice(Diagnostic diagnostic) {
+        Severity severity =
+                switch (diagnostic.severity()) {
+                    case ERROR -> Severity.ALERT;
+                    case WARNING -> Severity.WARNING;
+                    case ADVICE -> Severity.DIAG;
+                    case NOTICE -> Severity.NOTICE;
+                };
+        return new Notice(severity, diagnostic.render());
+    }
+
+    private static String hostName() {
+        try {
+            return InetAddress.getLocalHost().getHostName();
+        } catch (UnknownHostException nameless) {
+            return "localhost";
+        }
+    }
+
+    /** A configuration read once; a reload reads the same files and folders again. */
+    private final class LoadedConfiguration implements Loaded {
+
+        private final Setup setup;
+        private final List<String> files;
+        private final @Nullable ProxyConfig config;
+        private final List<Notice> notices;
+
+        LoadedConfiguration(
+                Setup setup,
+                List<String> files,
+                @Nullable ProxyConfig config,
+                List<Notice> notices) {
+            this.setup = setup;
+            this.files = files;
+            this.config = config;
+            this.notices = List.copyOf(notices);
+        }
+
+        @Override
+        public List<Notice> notices() {
+            return notices;
+        }
+
+        @Override
+        public boolean listens() {
+            return config != null
+                    && (!config.global().statsSockets().isEmpty()
+                            || config.proxies().stream().anyMatch(LoadedConfiguration::listens));
+        }
+
+        private static boolean listens(Proxy proxy) {
+            Proxy.FrontendPart frontend = proxy.frontend();
+            return !proxy.disabled() && frontend != null && !frontend.binds().isEmpty();
+        }
+
+        @Override
+        public Optional<String> unusableCertificate() {
+            try {
+                if (config != null) {
+                    ProxyServer.checkCertificates(config);
+                }
+                return Optional.empty();
+            } catch (ServerStartException unusable) {
+                return Optional.of(located(unusable));
+            }
+        }
+
+        @Override
+        public boolean daemon() {
+            return process().map(GlobalSettings.ProcessSettings::daemon).orElse(false);
+        }
+
+        @Override
+        public boolean master() {
+            return process().map(settings -> settings.lifecycle().masterWorker()).orElse(false);
+        }
+
+        @Override
+        public boolean quiet() {
+            return process().map(GlobalSettings.ProcessSettings::quiet).orElse(false);
+        }
+
+        @Override
+        public Optional<Path> pidFile() {
+            return process()
+                    .map(GlobalSettings.ProcessSettings::pidFile)
+                    .map(setup.directory()::resolve);
+        }
+
+        private Optional<GlobalSettings.ProcessSettings> process() {
+            return Optional.ofNullable(config)
+                    .map(ProxyConfig::global)
+                    .map(GlobalSettings::process);
+        }
+
+        @Override
+        public Running start() throws StartException {
+            if (config == null) {
+                throw new StartException("the configuration has errors");
+            }
+            prepareProcess(config);
+            boolean master = setup.master() || master();
+            RootAccess root = master ? keepRoot(setup, config.global()) : new RootAccess();
+            InheritedSockets inherited = inherit(setup, master);
+            EventJournal events = EventJournal.open(setup.environment(), "proxy");
+            try (inherited) {
+                ServerOptions options =
+                        new ServerOptions(AUTOMATIC_LOOPS, Transport.best(), version, events);
+                ProxyServer server =
+                        ProxyServer.start(config, options, SystemClock.INSTANCE, inherited);
+                server.startupLogs(Notice.lines(notices));
+                events.tell(EventKind.PROCESS_STARTED, NAME, "");
+                return new RunningServer(
+                        setup, files, config.global().process(), server, events, root);
+            } catch (ServerStartException e) {
+                events.close();
+                throw new StartException(located(e), e);
+            }
+        }
+    }
+
+    /** A server and the files it came from. */
+    private final class RunningServer implements Running, ProxyAttendant.Files {
+
+        private final Setup setup;
+        private final GlobalSettings.ProcessSettings process;
+        private final ProxyServer server;
+        private final EventJournal events;
+        private final Desk desk;
+        private final Programs programs;
+        private final RootAccess root;
+        private volatile List<String> files;
+        private volatile int exitStatus;
+
+        RunningServer(
+                Setup setup,
+                List<String> files,
+                GlobalSettings.ProcessSettings process,
+                ProxyServer server,
+                EventJournal events,
+                RootAccess root) {
+            this.setup = setup;
+            this.files = files;
+            this.process = process;
+            this.server = server;
+            this.events = events;
+            this.root = root;
+            this.programs = new Programs(setup.directory(), this::programFailed);
+            this.desk = Desk.open(setup.environment(), "proxy", new ProxyAttendant(server, this));
+        }
+
+        @Override
+        public List<String> names() {
+            return files;
+        }
+
+        @Override
+        public List<Notice> settle() throws StartException {
+            List<Notice> remarks = dropPrivileges();
+            List<String> problems = startPrograms();
+            if (!problems.isEmpty()) {
+                throw new StartException(String.join("\n", problems));
+            }
+            return remarks;
+        }
+
+        private List<String> startPrograms() {
+            ProxyConfig config = server.engine().proxies().config();
+            return programs.use(config.global().process().lifecycle(), config.environment());
+        }
+
+        private void programFailed(int status) {
+            exitStatus = status;
+            stop();
+        }
+
+        @Override
+        public List<MasterControl.Child> programs() {
+            return programs.list();
+        }
+
+        @Override
+        public int exitStatus() {
+            return exitStatus;
+        }
+
+        private List<Notice> dropPrivileges() throws StartException {
+            try {
+                root.awaitPorter();
+                StartupFiles.holdOpen();
+                Optional<String> remarks = Privileges.drop(identity(process));
+                StartupFiles.seal();
+                if (process.limits().dumpable()) {
+                    ProcessFlags.allowCoreDumps();
+                }
+                return remarks.map(remark -> new Notice(Severity.WARNING, remark)).stream()
+                        .toList();
+            } catch (IOException refused) {
+                throw new StartException(String.valueOf(refused.getMessage()), refused);
+            }
+        }
+
+        @Override
+        public void listenForMaster(String bind, MasterControl control) throws StartException {
+            try {
+                server.listenForMaster(MasterSocket.read(bind), control);
+            } catch (ServerStartException refused) {
+                throw new StartException(String.valueOf(refused.getMessage()), refused);
+            }
+        }
+
+        /** By signals and by the desk, one at a time. */
+        @Override
+        public synchronized Reload reload() {
+            return root.reload(this::reload);
+        }
+
+        private Reload reload(Function<List<Bind>, InheritedSockets> binder) {
+            LoadedConfiguration next = load(setup, Map.of());
+            if (next.config == null) {
+                return new Reload(false, next.notices());
+            }
+            if (!next.listens()) {
+                return refused(next, ProxyRun.NO_LISTENER);
+            }
+            Optional<String> unfit = ForeignSources.refusal(next.config, false);
+            if (unfit.isPresent()) {
+                return refused(next, unfit.get());
+            }
+            try {
+                server.reload(next.config, binder);
+                files = next.files;
+                List<Notice> notices = new ArrayList<>(next.notices());
+                KernelLimits.apply(next.config.global())
+                        .forEach(each -> notices.add(new Notice(Severity.WARNING, each.text())));
+                startPrograms()
+                        .forEach(problem -> notices.add(new Notice(Severity.WARNING, problem)));
+                StartupFiles.takeUnchecked().forEach(file -> notices.add(unchecked(file)));
+                server.startupLogs(Notice.lines(notices));
+                return new Reload(true, notices);
+            } catch (ServerStartException e) {
+                return refused(next, located(e));
+            } catch (RuntimeException bug) {
+                // A defect met while a configuration is taken up must not end a proxy that serves.
+                LOG.error("reload", bug);
+                return refused(next, "internal error: " + bug);
+            }
+        }
+
+        @Override
+        public Reload check(Path file, byte[] octets) {
+            LoadedConfiguration next = load(setup, Map.of(file, octets));
+            return next.config == null || next.listens()
+                    ? new Reload(next.config != null, next.notices())
+                    : refused(next, ProxyRun.NO_LISTENER);
+        }
+
+        private Reload refused(LoadedConfiguration next, String why) {
+            List<Notice> notices = new ArrayList<>(next.notices());
+            notices.add(new Notice(Severity.ALERT, why));
+            return new Reload(false, notices);
+        }
+
+        @Override
+        public void accept(boolean wanted) {
+            for (Proxy proxy : server.engine().proxies().config().proxies()) {
+                if (proxy.frontend() != null) {
+                    var _ =
+                            server.command(
+                                    (wanted ? "enable" : "disable") + " frontend " + proxy.name());
+                }
+            }
+        }
+
+        @Override
+        public void drain() {
+            events.tell(EventKind.PROCESS_STOPPED, NAME, "");
+            programs.drain();
+            server.drain();
+        }
+
+        @Override
+        public void stop() {
+            events.tell(EventKind.PROCESS_STOPPED, NAME, "");
+            desk.close();
+            programs.stop();
+            server.stop();
+        }
+
+        @Override
+        public void awaitEnd() throws InterruptedException {
+            server.awaitEnd();
+            programs.stop();
+            desk.close();
+            events.close();
+        }
+    }
+
+    private static String located(ServerStartException refusal) {
+        SourcePosition position = refusal.position();
+        return position == null
+                ? String.valueOf(refusal.getMessage())
+                : "%s:%d: %s".formatted(position.file(), position.line(), refusal.getMessage());
+    }
+}

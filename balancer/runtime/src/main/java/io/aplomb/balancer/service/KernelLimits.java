@@ -1,0 +1,57 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.balancer.model.GlobalSettings;
+import io.aplomb.balancer.model.ProcessLimits;
+import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
+import io.aplomb.balancer.service.cli.ProxyProgram.Severity;
+import io.aplomb.linux.ResourceLimit;
+import io.aplomb.linux.SystemCallException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** Asks the kernel for the limits that {@code global} wants for the process. */
+final class KernelLimits {
+    private KernelLimits() {}
+
+    /** Sets what it can, and returns what it could not: as an alert where that forbids a start. */
+    static List<Notice> apply(GlobalSettings global) {
+        ProcessLimits limits = global.process().limits();
+        List<Notice> notices = new ArrayList<>();
+        long hard = ResourceLimit.DESCRIPTORS.hard();
+        long wanted = limits.wanted(hard, global.maxConn());
+        if (!raise(ResourceLimit.DESCRIPTORS, wanted)) {
+            // A generous maxconn that is never reached is no reason to leave a site down.
+            boolean strict = Objects.requireNonNullElse(limits.strict(), limits.descriptors() > 0);
+            notices.add(
+                    new Notice(
+                            strict ? Severity.ALERT : Severity.WARNING,
+                            "Cannot raise FD limit to %d, limit is %d.".formatted(wanted, hard)));
+        }
+        if (limits.dumpable()) {
+            for (ResourceLimit each : List.of(ResourceLimit.FILE_BYTES, ResourceLimit.CORE_BYTES)) {
+                if (!raise(each, ResourceLimit.UNLIMITED)) {
+                    notices.add(
+                            new Notice(
+                                    Severity.WARNING,
+                                    "set-dumpable: a hard limit cuts core dumps at %d bytes."
+                                            .formatted(each.hard())));
+                }
+            }
+        }
+        return notices;
+    }
+
+    /** False when the hard limit has to do. */
+    private static boolean raise(ResourceLimit limit, long wanted) {
+        try {
+            limit.set(wanted);
+            return true;
+        } catch (SystemCallException refused) {
+            if (wanted != limit.hard()) {
+                boolean _ = raise(limit, limit.hard());
+            }
+            return false;
+        }
+    }
+}

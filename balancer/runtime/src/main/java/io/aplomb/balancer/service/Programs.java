@@ -1,0 +1,179 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.balancer.admin.MasterControl;
+import io.aplomb.balancer.model.Lifecycle;
+import io.aplomb.balancer.model.Program;
+import io.aplomb.linux.Processes;
+import io.aplomb.linux.SystemCallException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The processes of {@code program} sections, treated as HAProxy's master does (manual 3.7): {@code
+ * SIGUSR1} when a reload replaces them or the proxy stops softly, {@code SIGTERM} when it ends.
+ * None is restarted. Any thread.
+ */
+final class Programs {
+    private static final Logger LOG = LoggerFactory.getLogger(Programs.class);
+
+    // Linux: signal(7).
+    private static final int SIGUSR1 = 10;
+
+    /** By itself, by SIGINT, by SIGTERM. */
+    private static final Set<Integer> ORDERLY_ENDS = Set.of(0, 130, 143);
+
+    private final Path directory;
+    private final IntConsumer failed;
+    private final List<Started> running = new ArrayList<>();
+    private boolean outlivesFailures;
+
+    /** Configurations taken up so far. */
+    private int generation;
+
+    private static final class Started {
+        private final String name;
+        private final Process process;
+        private final int generation;
+        private final long sinceNs = System.nanoTime();
+        private boolean leaving;
+
+        Started(String name, Process process, int generation) {
+            this.name = name;
+            this.process = process;
+            this.generation = generation;
+        }
+    }
+
+    /**
+     * @param failed hears the status of a program whose failure is to end the proxy
+     */
+    Programs(Path directory, IntConsumer failed) {
+        this.directory = directory;
+        this.failed = failed;
+    }
+
+    /**
+     * Takes a configuration up, at the start or on a reload.
+     *
+     * @return why programs could not be started
+     */
+    synchronized List<String> use(Lifecycle lifecycle, Map<String, String> environment) {
+        generation++;
+        outlivesFailures = lifecycle.outlivesFailures();
+        List<String> kept =
+                lifecycle.programs().stream()
+                        .filter(program -> generation > 1 && !program.startsOnReload())
+                        .map(Program::name)
+                        .toList();
+        running.stream().filter(each -> !kept.contains(each.name)).forEach(Programs::dismiss);
+        List<String> problems = new ArrayList<>();
+        for (Program program : lifecycle.programs()) {
+            try {
+                if (!kept.contains(program.name())) {
+                    start(program, environment);
+                }
+            } catch (IOException refused) {
+                problems.add("program '%s': %s".formatted(program.name(), refused.getMessage()));
+            }
+        }
+        return problems;
+    }
+
+    private void start(Program program, Map<String, String> environment) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(command(program))
+                        .directory(directory.toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment().clear();
+        builder.environment().putAll(environment);
+        builder.environment().put("HAPROXY_MWORKER", "1");
+        Started started = new Started(program.name(), builder.start(), generation);
+        running.add(started);
+        var _ =
+                started.process
+                        .onExit()
+                        .thenRunAsync(() -> ended(started), Thread::startVirtualThread);
+    }
+
+    /** setpriv(1) changes the user and becomes the program: no process stays between. */
+    private static List<String> command(Program program) {
+        if (program.user() == null && program.group() == null) {
+            return program.command();
+        }
+        List<String> words = new ArrayList<>(List.of("setpriv", "--clear-groups"));
+        if (program.user() != null) {
+            words.add("--reuid=" + program.user());
+        }
+        if (program.group() != null) {
+            words.add("--regid=" + program.group());
+        }
+        words.add("--");
+        words.addAll(program.command());
+        return words;
+    }
+
+    private void ended(Started started) {
+        int status = started.process.exitValue();
+        boolean fatal;
+        synchronized (this) {
+            running.remove(started);
+            if (started.leaving) {
+                return;
+            }
+            fatal = !outlivesFailures && !ORDERLY_ENDS.contains(status);
+        }
+        LOG.warn(
+                "program '{}' exited with code {}{}",
+                started.name,
+                status,
+                fatal ? "; exit-on-failure: the proxy ends" : "");
+        if (fatal) {
+            failed.accept(status);
+        }
+    }
+
+    private static void dismiss(Started started) {
+        started.leaving = true;
+        try {
+            if (started.process.isAlive()) {
+                boolean _ = Processes.signal(Math.toIntExact(started.process.pid()), SIGUSR1);
+            }
+        } catch (SystemCallException refused) {
+            LOG.warn("program '{}' cannot be told to end: {}", started.name, refused.getMessage());
+        }
+    }
+
+    synchronized void drain() {
+        running.forEach(Programs::dismiss);
+    }
+
+    synchronized void stop() {
+        for (Started each : running) {
+            each.leaving = true;
+            each.process.destroy();
+        }
+    }
+
+    synchronized List<MasterControl.Child> list() {
+        long nowNs = System.nanoTime();
+        return running.stream()
+                .map(
+                        each ->
+                                new MasterControl.Child(
+                                        each.process.pid(),
+                                        each.name,
+                                        generation - each.generation,
+                                        TimeUnit.NANOSECONDS.toSeconds(nowNs - each.sinceNs),
+                                        each.leaving))
+                .toList();
+    }
+}

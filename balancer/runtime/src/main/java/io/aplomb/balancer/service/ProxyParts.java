@@ -1,0 +1,134 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.api.platform.ProxyPart;
+import io.aplomb.api.platform.ProxyPart.BackendPart;
+import io.aplomb.api.platform.ProxyPart.FrontendPart;
+import io.aplomb.api.platform.ProxyPart.ServerPart;
+import io.aplomb.api.platform.ProxyPart.Traffic;
+import io.aplomb.balancer.observability.stats.Column;
+import io.aplomb.balancer.observability.stats.InfoField;
+import io.aplomb.balancer.observability.stats.ProxyRows;
+import io.aplomb.balancer.observability.stats.StatsRow;
+import io.aplomb.balancer.observability.stats.StatsSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+
+/** From the statistics of a load balancer to its part of the platform's picture. Pure. */
+final class ProxyParts {
+
+    private static final String HTTP = "http";
+
+    private ProxyParts() {}
+
+    /**
+     * All that it serves, in the order of the configuration.
+     *
+     * @param configuration the files that it was started with
+     */
+    static ProxyPart of(StatsSnapshot snapshot, List<String> configuration) {
+        List<FrontendPart> frontends = new ArrayList<>();
+        List<BackendPart> backends = new ArrayList<>();
+        for (ProxyRows rows : snapshot.proxies()) {
+            StatsRow frontend = rows.frontend();
+            if (frontend != null) {
+                frontends.add(frontend(frontend));
+            }
+            StatsRow backend = rows.backend();
+            if (backend != null && !(frontend != null && rows.servers().isEmpty())) {
+                backends.add(backend(backend, rows.servers()));
+            }
+        }
+        return new ProxyPart(
+                number(snapshot, InfoField.PID),
+                configuration,
+                number(snapshot, InfoField.UPTIME_SEC),
+                number(snapshot, InfoField.CURR_CONNS),
+                number(snapshot, InfoField.MAXCONN),
+                frontends,
+                backends);
+    }
+
+    private static long number(StatsSnapshot snapshot, InfoField field) {
+        return Long.parseLong(snapshot.info(field));
+    }
+
+    private static FrontendPart frontend(StatsRow row) {
+        long limit = row.number(Column.SLIM);
+        boolean full = limit > 0 && row.number(Column.SCUR) >= limit;
+        String status = row.text(Column.STATUS);
+        return new FrontendPart(
+                row.proxyName(),
+                row.text(Column.MODE),
+                full && status.equals("OPEN") ? "FULL" : status,
+                traffic(row, row.number(Column.REQ_RATE)));
+    }
+
+    private static BackendPart backend(StatsRow row, List<StatsRow> servers) {
+        return new BackendPart(
+                row.proxyName(),
+                row.text(Column.MODE),
+                row.text(Column.STATUS),
+                row.number(Column.QCUR),
+                row.number(Column.DOWNTIME),
+                traffic(row, upstreamRequestRate(row)),
+                servers.stream().map(ProxyParts::server).toList());
+    }
+
+    private static ServerPart server(StatsRow row) {
+        return new ServerPart(
+                row.name(),
+                row.text(Column.ADDR),
+                row.text(Column.STATUS),
+                check(row),
+                Math.toIntExact(row.number(Column.UWEIGHT)),
+                row.number(Column.BCK) > 0,
+                row.number(Column.QCUR),
+                row.number(Column.LASTCHG),
+                row.number(Column.DOWNTIME),
+                row.number(Column.RTIME),
+                traffic(row, upstreamRequestRate(row)));
+    }
+
+    /** Behind a frontend each request is a session of its own. */
+    private static long upstreamRequestRate(StatsRow row) {
+        return row.text(Column.MODE).equals(HTTP) ? row.number(Column.RATE) : 0;
+    }
+
+    private static Traffic traffic(StatsRow row, long requestRate) {
+        return new Traffic(
+                row.number(Column.SCUR),
+                row.number(Column.RATE),
+                row.number(Column.REQ_TOT),
+                requestRate,
+                row.number(Column.BIN),
+                row.number(Column.BOUT),
+                row.number(Column.EREQ)
+                        + row.number(Column.ECON)
+                        + row.number(Column.ERESP)
+                        + row.number(Column.EINT),
+                row.number(Column.DREQ)
+                        + row.number(Column.DRESP)
+                        + row.number(Column.DCON)
+                        + row.number(Column.DSES),
+                row.number(Column.HRSP_4XX),
+                row.number(Column.HRSP_5XX));
+    }
+
+    /** {@code L7OK/200 in 1ms}, {@code L4CON in 0ms: Connection refused}; empty without a check. */
+    private static String check(StatsRow row) {
+        // a star says that the next one is under way
+        String status = row.text(Column.CHECK_STATUS).replace("* ", "");
+        if (status.isEmpty()) {
+            return "";
+        }
+        StringBuilder text = new StringBuilder(status);
+        if (row.has(Column.CHECK_CODE)) {
+            text.append('/').append(row.text(Column.CHECK_CODE));
+        }
+        if (row.has(Column.CHECK_DURATION)) {
+            text.append(" in ").append(row.text(Column.CHECK_DURATION)).append("ms");
+        }
+        String info = row.text(Column.LAST_CHK);
+        return info.isEmpty() ? text.toString() : text.append(": ").append(info).toString();
+    }
+}

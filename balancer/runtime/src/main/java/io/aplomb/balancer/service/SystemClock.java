@@ -1,0 +1,18 @@
+package io.aplomb.balancer.service;
+
+import io.aplomb.base.Clock;
+
+/** The machine's clocks. */
+enum SystemClock implements Clock {
+    INSTANCE;
+
+    @Override
+    public long monotonicNs() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public long wallMs() {
+        return System.currentTimeMillis();
+    }
+}

@@ -1,0 +1,97 @@
+package io.aplomb.balancer.service.cli;
+
+import io.aplomb.balancer.admin.MasterControl;
+import io.aplomb.balancer.service.cli.ProxyProgram.Notice;
+import io.aplomb.balancer.service.cli.ProxyProgram.Running;
+import io.aplomb.host.process.SystemdNotifier;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The reloads of a running proxy, whoever asks for them, one at a time: told on the terminal, to
+ * the log, to systemd, and on the master socket.
+ */
+final class Reloads implements MasterControl {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.proxy");
+    private static final long NS_PER_S = 1_000_000_000;
+
+    private final Running running;
+    private final Terminal terminal;
+    private final Optional<SystemdNotifier> systemd;
+    private final long startedNs = System.nanoTime();
+    private volatile long takenUpNs = startedNs;
+    private final AtomicInteger attempted = new AtomicInteger();
+    private final AtomicInteger refused = new AtomicInteger();
+    private volatile Outcome last;
+
+    /**
+     * @param systemd where systemd started it as {@code -Ws}
+     * @param start what was said of the configuration at the start
+     */
+    Reloads(
+            Running running,
+            Terminal terminal,
+            Optional<SystemdNotifier> systemd,
+            List<Notice> start) {
+        this.running = running;
+        this.terminal = terminal;
+        this.systemd = systemd;
+        this.last = new Outcome(true, Notice.lines(start));
+    }
+
+    /** Everything is open and served. */
+    void ready() {
+        systemd.ifPresent(notifier -> notifier.ready("Ready."));
+    }
+
+    /** It ends, at once or softly. */
+    void stopping() {
+        systemd.ifPresent(notifier -> notifier.stopping("Stopping."));
+    }
+
+    @Override
+    public synchronized Outcome reload() {
+        systemd.ifPresent(notifier -> notifier.reloading("Reloading Configuration."));
+        ProxyProgram.Reload reload = running.reload();
+        terminal.notices(reload.notices());
+        count(reload.applied());
+        last = new Outcome(reload.applied(), Notice.lines(reload.notices()));
+        ready();
+        return last;
+    }
+
+    private void count(boolean wasApplied) {
+        attempted.incrementAndGet();
+        if (wasApplied) {
+            refused.set(0);
+            takenUpNs = System.nanoTime();
+            LOG.info("configuration reloaded");
+        } else {
+            refused.incrementAndGet();
+            LOG.error("new configuration refused, the running one stays");
+        }
+    }
+
+    @Override
+    public Standing standing() {
+        long now = System.nanoTime();
+        return new Standing(
+                attempted.get(),
+                refused.get(),
+                (now - startedNs) / NS_PER_S,
+                (now - takenUpNs) / NS_PER_S);
+    }
+
+    @Override
+    public Outcome last() {
+        return last;
+    }
+
+    @Override
+    public List<Child> programs() {
+        return running.programs();
+    }
+}

@@ -1,0 +1,5 @@
+/** Where configurations meet the data path: haproxy.cfg loaded, started, reloaded. */
+@NullMarked
+package io.aplomb.balancer.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,148 @@
+package io.aplomb.balancer.service.privsep;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.service.cli.ConfigurationFiles;
+import io.aplomb.balancer.tls.FileSurvey;
+import io.aplomb.balancer.tls.Handout;
+import io.aplomb.balancer.tls.LoadedTlsContexts;
+import io.aplomb.balancer.transport.BindFailure;
+import io.aplomb.balancer.transport.BoundSockets;
+import io.aplomb.balancer.transport.SocketTransfer;
+import io.aplomb.linux.Custody;
+import io.aplomb.linux.DescriptorPassing;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * One errand of the {@link Porter}, as root, in a process that ends with it. The configuration
+ * decides what is handed out; the errand, which a proxy in other hands may have written, only
+ * chooses among that.
+ *
+ * @param custody of the proxy's user
+ * @param loops of the proxy
+ * @param names of the configuration's files and folders
+ * @param configuration loads them; empty if they have errors
+ */
+public record PorterRun(
+        Custody custody,
+        int loops,
+        List<Path> names,
+        Supplier<Optional<ProxyConfig>> configuration) {
+
+    private static final int STANDARD_OUTPUT = 1;
+
+    /** As timeout(1) has it. */
+    private static final int TIMED_OUT = 124;
+
+    /**
+     * Answers on standard output.
+     *
+     * @throws IOException with the reason why nothing is handed out
+     */
+    public void run(String errand) throws IOException {
+        CompletableFuture.delayedExecutor(Errand.LIMIT_S, TimeUnit.SECONDS, Runnable::run)
+                .execute(() -> Runtime.getRuntime().halt(TIMED_OUT));
+        checkConfiguration();
+        List<String> words = List.of(errand.split(" ", -1));
+        switch (words.getFirst()) {
+            case Errand.FILES -> sendFiles();
+            case Errand.SOCKETS -> sendSockets(new HashSet<>(words));
+            default -> throw new IOException("the program on the disk is of another version");
+        }
+    }
+
+    /** With a part of it left out, the rest could mean something else. */
+    private void checkConfiguration() throws IOException {
+        List<Path> files = new ArrayList<>();
+        var _ = FileSurvey.of(custody, () -> names.forEach(name -> files.addAll(filesOf(name))));
+        for (Path file : files) {
+            var _ = custody.resolve(file);
+        }
+    }
+
+    private static List<Path> filesOf(Path name) {
+        try {
+            return ConfigurationFiles.current(name);
+        } catch (IOException unreadable) {
+            return List.of(name);
+        }
+    }
+
+    private void sendFiles() throws IOException {
+        Handout handout =
+                FileSurvey.of(
+                        custody, () -> configuration.get().ifPresent(LoadedTlsContexts::survey));
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        handout.write(new DataOutputStream(all));
+        send(Errand.DATA, all.toByteArray(), List.of());
+    }
+
+    private void sendSockets(Set<String> wanted) throws IOException {
+        List<Bind> binds = new ArrayList<>();
+        var _ =
+                FileSurvey.of(
+                        custody,
+                        () -> configuration.get().map(PorterRun::binds).ifPresent(binds::addAll));
+        if (binds.isEmpty()) {
+            throw new IOException("the configuration does not load without what is withheld");
+        }
+        for (Bind bind : binds) {
+            if (BoundSockets.suits(bind) && wanted.remove(BoundSockets.name(bind))) {
+                sendSockets(bind);
+            }
+        }
+    }
+
+    private void sendSockets(Bind bind) throws IOException {
+        try {
+            List<Integer> bound = BoundSockets.bind(bind, loops);
+            for (int socket : bound) {
+                send(Errand.SOCKET, BoundSockets.name(bind).getBytes(UTF_8), List.of(socket));
+            }
+            SocketTransfer.closeAll(bound);
+        } catch (BindFailure refused) {
+            send(Errand.DATA, (refused.getMessage() + "\n").getBytes(UTF_8), List.of());
+        }
+    }
+
+    private static List<Bind> binds(ProxyConfig config) {
+        List<Bind> binds = new ArrayList<>();
+        for (var proxy : config.proxies()) {
+            if (proxy.frontend() != null && !proxy.disabled()) {
+                binds.addAll(proxy.frontend().binds());
+            }
+        }
+        for (var peers : config.peers().values()) {
+            if (peers.bind() != null) {
+                binds.add(peers.bind());
+            }
+        }
+        config.logs().forwards().forEach(section -> binds.addAll(section.binds()));
+        config.global().statsSockets().forEach(socket -> binds.add(socket.bind()));
+        return binds;
+    }
+
+    private static void send(byte kind, byte[] content, List<Integer> descriptors)
+            throws IOException {
+        int room = Errand.PACKET_BYTES - 1;
+        for (int from = 0; from < content.length; from += room) {
+            byte[] packet = new byte[1 + Math.min(room, content.length - from)];
+            packet[0] = kind;
+            System.arraycopy(content, from, packet, 1, packet.length - 1);
+            DescriptorPassing.send(STANDARD_OUTPUT, packet, descriptors);
+        }
+    }
+}

@@ -1,0 +1,791 @@
+package io.aplomb.balancer.state;
+
+import io.aplomb.balancer.expr.facts.ProxyFacts;
+import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.model.Balance;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.transport.TlsContexts;
+import io.aplomb.balancer.upstream.health.FarmCounts;
+import io.aplomb.balancer.upstream.health.HealthEffect;
+import io.aplomb.balancer.upstream.health.LiveFailures;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import io.aplomb.base.Check;
+import io.aplomb.base.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A backend that lives: its servers, its balancer, its queue.
+ *
+ * <p>Any thread. The lock is held for a choice or a change of state only, never while calling out.
+ */
+public final class BackendRuntime implements ProxyFacts {
+
+    private final Proxy config;
+    private final BackendPart part;
+    private final Clock clock;
+    private final TlsContexts tls;
+    private final int fullConn;
+    private volatile List<ServerRuntime> servers;
+    private volatile Lineage<BackendRuntime> lineage = new Lineage<>(this);
+    private volatile boolean retired;
+    private volatile boolean published = true;
+    private final Counters counters;
+    private final StepTimes times;
+    private final Gauge sessions = new Gauge();
+    private final Rate sessionRate;
+    private final Rate requestRate;
+    private final Rate tlsKeyRate;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Rotation rotation;
+    private final WaitQueue queue = new WaitQueue();
+    private final HeldRequests held;
+    private final DynamicCookies dynamicCookies;
+    private final Outages outages;
+
+    /**
+     * Its predecessors in which requests wait that may not follow a reload. They share the slots of
+     * servers, and this set.
+     */
+    private volatile Set<BackendRuntime> formerWithWaiters = new CopyOnWriteArraySet<>();
+
+    /** When the next server that rests may be tried. */
+    private long wakeMs = Long.MAX_VALUE;
+
+    private volatile int waiting;
+    private volatile int waitingInServers;
+
+    private volatile Safeguards safeguards;
+    private volatile long lastSessionMs = -1;
+    private long sequence;
+
+    BackendRuntime(Proxy config, int fullConn, Clock clock, int loops, TlsContexts tls) {
+        this.tls = tls;
+        this.config = config;
+        this.part = Check.present(config.backend(), "backend part of " + config.name());
+        this.clock = clock;
+        this.dynamicCookies = new DynamicCookies(part.cookie());
+        this.fullConn = part.fullConn() > 0 ? part.fullConn() : fullConn;
+        this.counters = new Counters(loops);
+        this.times = new StepTimes(loops);
+        long nowMs = nowMs();
+        this.outages = new Outages(nowMs);
+        this.sessionRate = new Rate(() -> counters.total(Counter.SESSIONS), nowMs);
+        this.requestRate = new Rate(() -> counters.total(Counter.REQUESTS), nowMs);
+        this.tlsKeyRate = new Rate(() -> counters.total(Counter.TLS_SESSIONS), nowMs);
+        this.servers =
+                part.servers().stream()
+                        .map(server -> new ServerRuntime(server, this, loops, nowMs))
+                        .toList();
+        this.rotation = new Rotation(part);
+        this.safeguards = Safeguards.of(this, part.resilience());
+        this.held =
+                new HeldRequests(
+                        servers.isEmpty() && part.serversFile() == null ? null : part.hold());
+        refresh();
+    }
+
+    public Proxy config() {
+        return config;
+    }
+
+    public BackendPart part() {
+        return part;
+    }
+
+    @Override
+    public @Nullable String documentRoot() {
+        return part.fastCgi() == null ? null : part.fastCgi().documentRoot();
+    }
+
+    @Override
+    public @Nullable String indexScript() {
+        return part.fastCgi() == null ? null : part.fastCgi().index();
+    }
+
+    public List<ServerRuntime> servers() {
+        return servers;
+    }
+
+    /** The server of that name, or null. */
+    public @Nullable ServerRuntime server(String name) {
+        for (ServerRuntime server : servers) {
+            if (server.name().equals(name)) {
+                return server;
+            }
+        }
+        return null;
+    }
+
+    /** Changes which servers it has. */
+    void changeServers(Consumer<List<ServerRuntime>> change) {
+        lock.lock();
+        try {
+            List<ServerRuntime> next = new ArrayList<>(servers);
+            change.accept(next);
+            servers = List.copyOf(next);
+            held.limits(part.hold());
+            boolean before = rotation.size() > 0;
+            refresh();
+            outages.observe(before, rotation.size() > 0, nowMs());
+        } finally {
+            lock.unlock();
+        }
+        grantFreeSlots();
+    }
+
+    /** Whether frontends may choose it ({@code publish backend}). */
+    public boolean isPublished() {
+        return published;
+    }
+
+    public void published(boolean now) {
+        published = now;
+    }
+
+    /** Where its requests go for a server since a reload; null while they stay here. */
+    public @Nullable BackendRuntime successor() {
+        BackendRuntime newest = lineage.newest();
+        return newest == this ? null : newest;
+    }
+
+    /** Whether its configuration is no longer in force. */
+    public boolean isRetired() {
+        return retired;
+    }
+
+    void retire() {
+        retired = true;
+        if (successor() != null) {
+            sendWaitersBack();
+        }
+    }
+
+    /** Whether it has a server at an address where the other has none. */
+    public boolean reachesBeyond(BackendRuntime other) {
+        Set<EndpointSpec> known =
+                other.servers.stream()
+                        .map(server -> server.config().endpoint())
+                        .collect(Collectors.toSet());
+        return servers.stream().anyMatch(server -> !known.contains(server.config().endpoint()));
+    }
+
+    /** Those of its own configuration, also for requests that began under an earlier one. */
+    public TlsContexts tls() {
+        return tls;
+    }
+
+    /** Has all who wait choose again, in the order of their queues. */
+    public void sendWaitersBack() {
+        List<Leaving> sentBack = new ArrayList<>();
+        lock.lock();
+        try {
+            servers.forEach(server -> drainQueue(server, _ -> true, sentBack));
+            drainQueue(null, _ -> true, sentBack);
+        } finally {
+            lock.unlock();
+        }
+        sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
+    }
+
+    public DynamicCookies dynamicCookies() {
+        return dynamicCookies;
+    }
+
+    public Counters counters() {
+        return counters;
+    }
+
+    /** How long its sessions took. */
+    public StepTimes times() {
+        return times;
+    }
+
+    /** Streams now in the backend, waiting ones included. */
+    public Gauge sessions() {
+        return sessions;
+    }
+
+    public Rate sessionRates() {
+        return sessionRate;
+    }
+
+    public Rate requestRates() {
+        return requestRate;
+    }
+
+    /** TLS handshakes that resumed no session. */
+    public Rate tlsKeyRates() {
+        return tlsKeyRate;
+    }
+
+    /** Load at which {@code minconn} servers reach their {@code maxconn}. */
+    public int fullConn() {
+        return fullConn;
+    }
+
+    /** Its outlier ejection, circuit breaker and retry budget. */
+    public Safeguards safeguards() {
+        return safeguards;
+    }
+
+    /** Whether only backup servers are left. */
+    public boolean onBackups() {
+        return rotation.onBackups();
+    }
+
+    /** Longest the backend's own queue ever was. */
+    public int queueMaximum() {
+        return queue.maximum();
+    }
+
+    /** Those who wait until a server is up. */
+    public HeldRequests held() {
+        return held;
+    }
+
+    /** Requests that have waited for a server, and got one. */
+    public long granted() {
+        lock.lock();
+        try {
+            long granted = queue.granted();
+            for (ServerRuntime server : servers) {
+                granted += server.queue().granted();
+            }
+            return granted;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Monotonic time of the last session, -1 when there was none. */
+    public long lastSessionMs() {
+        return lastSessionMs;
+    }
+
+    /** Maxima start again from the present ({@code clear counters}). */
+    public void clearMaxima() {
+        sessions.clearMaximum();
+        times.clearMaxima();
+        sessionRate.clearMaximum();
+        requestRate.clearMaximum();
+        tlsKeyRate.clearMaximum();
+        queue.clearMaximum();
+        servers.forEach(ServerRuntime::clearMaxima);
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    /**
+     * Counters of same-named servers go on (a reload), and their health where they are the same
+     * place checked in the same way.
+     */
+    void continueFrom(BackendRuntime previous) {
+        counters.continueFrom(previous.counters);
+        times.continueFrom(previous.times);
+        sessionRate.continueFrom(previous.sessionRate);
+        requestRate.continueFrom(previous.requestRate);
+        tlsKeyRate.continueFrom(previous.tlsKeyRate);
+        safeguards = safeguards.continuing(previous, part.resilience());
+        sessions.continueFrom(previous.sessions);
+        boolean sameProtocol =
+                config.mode() == previous.config.mode()
+                        && (part.fastCgi() == null) == (previous.part.fastCgi() == null);
+        lock.lock();
+        try {
+            for (ServerRuntime server : servers) {
+                ServerRuntime old = previous.server(server.name());
+                if (old != null) {
+                    server.continueFrom(old);
+                    server.takeHealthOf(old, nowMs());
+                    if (sameProtocol) {
+                        server.takeSlotsOf(old);
+                    }
+                }
+            }
+            refresh();
+            outages.continueFrom(previous.outages, rotation.size() > 0, nowMs());
+            if (sameProtocol) {
+                formerWithWaiters = previous.formerWithWaiters;
+                lineage = previous.lineage;
+                lineage.passTo(this);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Chooses a server and takes a slot of it, or a place in a queue. Ends in {@code result}; with
+     * {@link Assignment.Outcome#QUEUED} the waiter is called later, unless cancelled.
+     */
+    public void assign(Wish wish, Waiter waiter, Assignment result) {
+        lock.lock();
+        try {
+            wakeServers();
+            choose(wish, waiter, result);
+        } finally {
+            lock.unlock();
+        }
+        if (result.outcome() == Assignment.Outcome.QUEUED) {
+            // Slots are given back without the lock: who did so meanwhile saw nobody waiting.
+            grantFreeSlots();
+        }
+    }
+
+    private void choose(Wish wish, Waiter waiter, Assignment result) {
+        ServerRuntime preferred = wish.preferred();
+        if (preferred != null && (preferred.takesItsOwn() || wish.evenIfDown())) {
+            take(preferred, wish, waiter, result);
+            return;
+        }
+        // While others wait all servers are full, and asking would only cost them their turns.
+        boolean allFull = waiting > 0 && part.balance() instanceof Balance.RoundRobin;
+        ServerRuntime chosen = allFull ? null : rotation.pick(wish.selection());
+        if (chosen != null) {
+            take(chosen, wish, waiter, result);
+        } else if (rotation.size() == 0 && !wish.waitsForServers()) {
+            result.noServer();
+        } else {
+            result.queued(enqueue(queue, null, wish, waiter));
+        }
+    }
+
+    private void take(ServerRuntime server, Wish wish, Waiter waiter, Assignment result) {
+        if (server.queued() == 0 && server.sessions().tryIncrement(server.dynamicMaxConn())) {
+            server.usedAt(nowMs());
+            lastSessionMs = server.lastSessionMs();
+            LiveFailures failures = server.failures();
+            if (failures != null) {
+                failures.chosen(nowMs());
+                settle(server, failures);
+            }
+            result.assigned(server);
+            return;
+        }
+        int maxQueue = server.config().maxQueue();
+        if (maxQueue == 0 || server.queue().size() < maxQueue) {
+            result.queued(enqueue(server.queue(), server, wish, waiter));
+        } else {
+            result.queueFull(server);
+        }
+    }
+
+    /** A request was answered by a server that counts failures. */
+    void requestSucceeded(ServerRuntime server) {
+        lock.lock();
+        try {
+            LiveFailures failures = Check.present(server.failures(), "failures");
+            failures.succeeded();
+            settle(server, failures);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A request failed on a server that counts failures. */
+    void requestFailed(ServerRuntime server) {
+        lock.lock();
+        try {
+            LiveFailures failures = Check.present(server.failures(), "failures");
+            failures.failed(nowMs());
+            settle(server, failures);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Tells the balancer when a server begins or ends to rest. */
+    private void settle(ServerRuntime server, LiveFailures failures) {
+        boolean resting = failures.resting(nowMs());
+        if (resting) {
+            wakeMs = Math.min(wakeMs, failures.restsUntilMs());
+        }
+        if (resting != server.isResting()) {
+            server.rest(resting);
+            refresh();
+        }
+    }
+
+    private void wakeServers() {
+        if (wakeMs == Long.MAX_VALUE || nowMs() < wakeMs) {
+            return;
+        }
+        wakeMs = Long.MAX_VALUE;
+        for (ServerRuntime server : servers) {
+            LiveFailures failures = server.failures();
+            if (failures != null) {
+                settle(server, failures);
+            }
+        }
+    }
+
+    private Ticket enqueue(
+            WaitQueue where, @Nullable ServerRuntime server, Wish wish, Waiter waiter) {
+        Ticket ticket =
+                new Ticket(
+                        waiter,
+                        server,
+                        where.granted(),
+                        wish.priorityClass(),
+                        nowMs() + wish.priorityOffsetMs(),
+                        sequence++,
+                        wish.isBound());
+        where.add(ticket);
+        publishQueues(server);
+        return ticket;
+    }
+
+    /**
+     * Leaves the queue (time-out, client gone). When the slot was granted meanwhile, the waiter is
+     * or will be called and must release it.
+     *
+     * @return its position for the logs
+     */
+    public int cancel(Ticket ticket) {
+        lock.lock();
+        try {
+            ServerRuntime server = ticket.server();
+            WaitQueue where = queueOf(ticket);
+            var _ = where.remove(ticket);
+            publishQueues(server);
+            return where.position(ticket);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private WaitQueue queueOf(Ticket ticket) {
+        ServerRuntime server = ticket.server();
+        return server == null ? queue : server.queue();
+    }
+
+    /** One who leaves a queue, and its position for the logs. */
+    private record Leaving(Ticket ticket, int position) {}
+
+    /**
+     * Gives a slot back and hands it to who waits longest.
+     *
+     * @return how many are left on the server, before that
+     */
+    public int release(ServerRuntime server) {
+        int left = server.sessions().decrement();
+        if (rotation.followsLoad()) {
+            lock.lock();
+            try {
+                rotation.released(server);
+            } finally {
+                lock.unlock();
+            }
+        }
+        if (!formerWithWaiters.isEmpty()) {
+            // First: they are few, and a busy successor would leave them nothing.
+            formerWithWaiters.forEach(BackendRuntime::grantFreeSlots);
+        }
+        ServerRuntime heir = server.newest();
+        if (heir.backendRuntime().waiting > 0 || heir.queued() > 0) {
+            heir.backendRuntime().grantFreeSlots(heir);
+        }
+        return left;
+    }
+
+    private void grantFreeSlots() {
+        for (ServerRuntime server : servers) {
+            int limit = server.dynamicMaxConn();
+            if ((waiting > 0 || server.queued() > 0)
+                    && (limit == 0 || server.sessions().current() < limit)) {
+                grantFreeSlots(server);
+            }
+        }
+    }
+
+    /** Hands out what slots the server has to those who wait. */
+    private void grantFreeSlots(ServerRuntime server) {
+        List<Leaving> granted = new ArrayList<>();
+        lock.lock();
+        try {
+            collectGrants(server, granted);
+        } finally {
+            lock.unlock();
+        }
+        for (Leaving each : granted) {
+            each.ticket().waiter().granted(server, each.position());
+        }
+    }
+
+    private void collectGrants(ServerRuntime server, List<Leaving> granted) {
+
+        while (true) {
+            // Only a server that takes new clients may empty the backend's queue.
+            WaitQueue source =
+                    rotation.includes(server)
+                            ? WaitQueue.moreUrgent(server.queue(), queue)
+                            : server.queue();
+            if (source == null || source.size() == 0) {
+                return;
+            }
+            if (!server.sessions().tryIncrement(server.dynamicMaxConn())) {
+                return;
+            }
+            Ticket ticket = Check.present(source.takeFirst(), "head of a non-empty queue");
+            granted.add(new Leaving(ticket, source.position(ticket)));
+            source.countGrant();
+            server.usedAt(nowMs());
+            publishQueues(server);
+        }
+    }
+
+    private void publishQueues(@Nullable ServerRuntime server) {
+        if (server != null) {
+            server.publishQueue();
+        }
+        waiting = queue.size();
+        int inServers = 0;
+        if (server != null) {
+            for (ServerRuntime each : servers) {
+                inServers += each.queue().size();
+            }
+            waitingInServers = inServers;
+        }
+        if (totalQueued() > 0 && successor() != null) {
+            formerWithWaiters.add(this);
+        } else {
+            formerWithWaiters.remove(this);
+        }
+    }
+
+    /**
+     * Lets something happen to a server's health (a check's end, a command) and publishes the
+     * result to the balancer.
+     *
+     * @return what the caller has to log and close
+     */
+    public HealthOutcome change(
+            ServerRuntime server, Function<ServerHealth, List<HealthEffect>> event) {
+        List<Leaving> sentBack = new ArrayList<>();
+        HealthOutcome outcome;
+        lock.lock();
+        try {
+            List<HealthEffect> effects = event.apply(server.health());
+            if (effects.isEmpty()) {
+                return HealthOutcome.NOTHING;
+            }
+            outcome = perform(server, effects, sentBack);
+        } finally {
+            lock.unlock();
+        }
+        sentBack.forEach(each -> each.ticket().waiter().sentBack(each.position()));
+        // Not to this one alone: a backup may have taken its place.
+        grantFreeSlots();
+        return outcome;
+    }
+
+    private HealthOutcome perform(
+            ServerRuntime server, List<HealthEffect> effects, List<Leaving> sentBack) {
+        boolean shutdown = false;
+        boolean shutdownBackups = false;
+        boolean changed = false;
+        boolean hadServers = rotation.size() > 0;
+        for (HealthEffect effect : effects) {
+            switch (effect) {
+                case HealthEffect.Republish _ -> {
+                    publish(server);
+                    changed = true;
+                }
+                case HealthEffect.RequeuePending _ ->
+                        drainQueue(server, ticket -> !ticket.bound(), sentBack);
+                case HealthEffect.LimitConnections(int maxConn) -> server.maxConn(maxConn);
+                case HealthEffect.ShutdownSessions _ -> shutdown = true;
+                case HealthEffect.ShutdownBackupSessions _ ->
+                        shutdownBackups = server.userWeight() > 0;
+                case HealthEffect.Log _ -> {
+                    // Below: the counts of a line are those after all changes.
+                }
+            }
+        }
+        List<HealthOutcome.Line> lines = new ArrayList<>();
+        FarmCounts counts =
+                new FarmCounts(
+                        Rotation.usable(servers, false).size(),
+                        Rotation.usable(servers, true).size(),
+                        server.sessions().current(),
+                        sentBack.size(),
+                        server.queue().size());
+        int behindCause = 0;
+        for (HealthEffect effect : effects) {
+            if (effect instanceof HealthEffect.Log log) {
+                lines.add(new HealthOutcome.Line(log.severity(), log.line(counts), log.mailed()));
+                if (behindCause == 0 && log.ending() != HealthEffect.Ending.PLAIN) {
+                    behindCause = lines.size();
+                }
+            }
+        }
+        if (hadServers && rotation.size() == 0) {
+            String kind = config.frontend() == null ? "backend " : "proxy ";
+            lines.add(
+                    behindCause,
+                    new HealthOutcome.Line(
+                            HealthEffect.Severity.EMERGENCY,
+                            kind + name() + " has no server available!",
+                            HealthEffect.Mailed.NEVER));
+        }
+        return new HealthOutcome(lines, shutdown, shutdownBackups, changed);
+    }
+
+    private void publish(ServerRuntime server) {
+        ServerHealth health = server.health();
+        boolean before = rotation.size() > 0;
+        server.publish(health, nowMs());
+        refresh();
+        outages.observe(before, rotation.size() > 0, nowMs());
+    }
+
+    /** Reads a server's health, consistently. */
+    public <T> T read(ServerRuntime server, Function<ServerHealth, T> question) {
+        lock.lock();
+        try {
+            return question.apply(server.health());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** How long and how often the backend had no usable server. */
+    public Outages outages() {
+        return outages;
+    }
+
+    private void drainQueue(
+            @Nullable ServerRuntime server, Predicate<Ticket> leaves, List<Leaving> sentBack) {
+        WaitQueue where = server == null ? queue : server.queue();
+        for (Ticket ticket : where.tickets()) {
+            if (leaves.test(ticket) && where.remove(ticket)) {
+                sentBack.add(new Leaving(ticket, where.position(ticket)));
+            }
+        }
+        publishQueues(server);
+    }
+
+    /** A server has other places on the ring now. */
+    void placeAnew() {
+        lock.lock();
+        try {
+            refresh();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Offers the balancer the servers in rotation: the active ones, else the backups. */
+    private void refresh() {
+        if (servers.stream().noneMatch(Ejections::serves)) {
+            // A server that often fails is better than none.
+            servers.forEach(server -> server.eject(false));
+        }
+        rotation.update(servers);
+    }
+
+    private long nowMs() {
+        return clock.monotonicNs() / 1_000_000;
+    }
+
+    // ProxyFacts
+
+    @Override
+    public String name() {
+        return config.name();
+    }
+
+    @Override
+    public int id() {
+        return config.id();
+    }
+
+    @Override
+    public boolean isHttp() {
+        return config.mode() == Proxy.Mode.HTTP;
+    }
+
+    @Override
+    public int usableServers() {
+        return rotation.size();
+    }
+
+    @Override
+    public long connections() {
+        return sessions.current();
+    }
+
+    @Override
+    public long connectionSlots() {
+        return SpareCapacity.withQueues(servers);
+    }
+
+    @Override
+    public long freeConnections() {
+        return SpareCapacity.withoutQueues(servers.stream().filter(rotation::includes).toList());
+    }
+
+    @Override
+    public long sessionRate() {
+        return sessionRate.perSecond(nowMs());
+    }
+
+    @Override
+    public long requestRate() {
+        return requestRate.perSecond(nowMs());
+    }
+
+    @Override
+    public long queued() {
+        return waiting;
+    }
+
+    @Override
+    public long totalQueued() {
+        return (long) waiting + waitingInServers;
+    }
+
+    @Override
+    public long usableWeight() {
+        long weight = 0;
+        for (ServerRuntime server : servers) {
+            if (rotation.includes(server)) {
+                weight += server.effectiveWeight();
+            }
+        }
+        return (weight + ServerRuntime.WEIGHT_SCALE - 1) / ServerRuntime.WEIGHT_SCALE;
+    }
+
+    @Override
+    public long clientTimeoutMs() {
+        return config.timeouts().clientMs();
+    }
+
+    @Override
+    public long serverTimeoutMs() {
+        return config.timeouts().serverMs();
+    }
+
+    @Override
+    public long tunnelTimeoutMs() {
+        return config.timeouts().tunnelMs();
+    }
+
+    @Override
+    public @Nullable String defaultBackendName() {
+        return null;
+    }
+}

@@ -1,0 +1,88 @@
+package io.aplomb.balancer.state;
+
+import io.aplomb.balancer.model.Resilience;
+import io.aplomb.balancer.upstream.health.HealthEffect;
+import io.aplomb.balancer.upstream.resilience.OutlierHistory;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Takes the outliers of a backend out of its rotation, and back in. Any thread; its monitor is
+ * taken before the backend's lock.
+ */
+public final class Ejections {
+    private final BackendRuntime backend;
+    private final Resilience.Ejection settings;
+
+    /** At first due, as servers may have been ejected before a reload. */
+    private volatile long nextReturnMs = Long.MIN_VALUE;
+
+    Ejections(BackendRuntime backend, Resilience.Ejection settings) {
+        this.backend = backend;
+        this.settings = settings;
+    }
+
+    /** An attempt on a server failed; returns whether that ejects it. */
+    public synchronized boolean failed(ServerRuntime server, long nowMs, BackendLog log) {
+        OutlierHistory history = server.feedback().outlier();
+        if (!history.failed(settings, nowMs)
+                || !serves(server)
+                || !OutlierHistory.hasRoom(settings, count(Ejections::serves), current())) {
+            return false;
+        }
+        long lengthMs = history.eject(settings, nowMs);
+        nextReturnMs = Math.min(nextReturnMs, history.untilMs());
+        server.eject(true);
+        var _ =
+                backend.change(
+                        server,
+                        _ ->
+                                List.of(
+                                        new HealthEffect.Republish(),
+                                        new HealthEffect.RequeuePending()));
+        log.warn(
+                backend,
+                "Server %s/%s is ejected for %dms after %d consecutive failures."
+                        .formatted(backend.name(), server.name(), lengthMs, settings.errors()));
+        return true;
+    }
+
+    /** Before a choice: takes back the servers whose time is over. */
+    public void review(long nowMs, BackendLog log) {
+        if (nowMs >= nextReturnMs) {
+            takeBack(nowMs, log);
+        }
+    }
+
+    /** How many servers are ejected now. */
+    public int current() {
+        return count(ServerRuntime::isEjected);
+    }
+
+    private synchronized void takeBack(long nowMs, BackendLog log) {
+        long nextMs = Long.MAX_VALUE;
+        for (ServerRuntime server : backend.servers()) {
+            long untilMs = server.feedback().outlier().untilMs();
+            if (nowMs < untilMs) {
+                nextMs = Math.min(nextMs, untilMs);
+            } else if (server.isEjected()) {
+                server.eject(false);
+                var _ = backend.change(server, _ -> List.of(new HealthEffect.Republish()));
+                log.warn(
+                        backend,
+                        "Server %s/%s is no longer ejected."
+                                .formatted(backend.name(), server.name()));
+            }
+        }
+        nextReturnMs = nextMs;
+    }
+
+    private int count(Predicate<ServerRuntime> which) {
+        return (int) backend.servers().stream().filter(which).count();
+    }
+
+    /** Whether it can take new clients. */
+    static boolean serves(ServerRuntime server) {
+        return server.usable() && server.effectiveWeight() > 0;
+    }
+}

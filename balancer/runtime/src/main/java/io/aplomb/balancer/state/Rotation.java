@@ -1,0 +1,82 @@
+package io.aplomb.balancer.state;
+
+import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.upstream.balance.Balancer;
+import io.aplomb.balancer.upstream.balance.Selection;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers of a backend that take new clients: the active ones, else the first backup or all of
+ * them. Each of the two groups keeps its own order.
+ *
+ * <p>Changed under the backend's lock; read by any thread.
+ */
+final class Rotation {
+
+    private final Balancer<ServerRuntime> ofActive;
+    private final Balancer<ServerRuntime> ofBackups;
+    private final boolean allBackups;
+    private volatile Set<ServerRuntime> members = Set.of();
+    private volatile boolean onBackups;
+
+    Rotation(BackendPart part) {
+        ofActive = BalancerChoice.of(part);
+        ofBackups = BalancerChoice.of(part);
+        allBackups = part.allBackups();
+    }
+
+    /** A server's state or weight has changed, or which servers there are. */
+    void update(List<ServerRuntime> servers) {
+        List<ServerRuntime> active = usable(servers, false);
+        List<ServerRuntime> backups = usable(servers, true);
+        if (!allBackups && !backups.isEmpty()) {
+            backups = backups.subList(0, 1);
+        }
+        ofActive.update(ofActive.keepsPlaces() ? weighty(servers, false) : active);
+        ofBackups.update(backups);
+        ofActive.loadOf(servers);
+        ofBackups.loadOf(servers);
+        onBackups = active.isEmpty() && !backups.isEmpty();
+        members = Set.copyOf(onBackups ? backups : active);
+    }
+
+    /** Those of one group that could take new clients. */
+    static List<ServerRuntime> usable(List<ServerRuntime> servers, boolean backup) {
+        return weighty(servers, backup).stream().filter(ServerRuntime::usable).toList();
+    }
+
+    private static List<ServerRuntime> weighty(List<ServerRuntime> servers, boolean backup) {
+        return servers.stream()
+                .filter(
+                        server ->
+                                server.config().backup() == backup && server.effectiveWeight() > 0)
+                .toList();
+    }
+
+    int size() {
+        return members.size();
+    }
+
+    boolean includes(ServerRuntime server) {
+        return members.contains(server);
+    }
+
+    boolean onBackups() {
+        return onBackups;
+    }
+
+    /** See {@link Balancer#pick}. */
+    @Nullable ServerRuntime pick(Selection selection) {
+        return (onBackups ? ofBackups : ofActive).pick(selection);
+    }
+
+    boolean followsLoad() {
+        return ofActive.followsLoad();
+    }
+
+    void released(ServerRuntime server) {
+        (server.config().backup() ? ofBackups : ofActive).released(server);
+    }
+}

@@ -1,0 +1,75 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.balancer.model.TlsTuning;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.util.ReferenceCountUtil;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The certificates that an ACME authority is about to ask the listeners for (RFC 8737). Any thread.
+ */
+public final class AlpnChallenges {
+
+    private static final List<String> PROTOCOL = List.of("acme-tls/1");
+    private static final TlsServer SETTINGS =
+            new TlsServer(
+                    List.of(),
+                    TlsServer.ClientVerification.NONE,
+                    new TlsServer.Negotiation(null, null, null, null, null, PROTOCOL, List.of()),
+                    true,
+                    true,
+                    false,
+                    null,
+                    null);
+
+    private final Map<String, Site> byDomain = new ConcurrentHashMap<>();
+
+    AlpnChallenges() {}
+
+    /** Shows a certificate to whoever asks for this name with the protocol of the challenge. */
+    public void add(String domain, X509Certificate proof, PrivateKey key)
+            throws IOException, GeneralSecurityException {
+        Site.Plan plan =
+                new Site.Plan(new PemBundle(List.of(proof), key, List.of()), SETTINGS, Trust.NONE);
+        byDomain.put(domain, new Site(plan, TlsTuning.DEFAULT, null));
+    }
+
+    /** Shows for this name what a former configuration does. */
+    public void copy(String domain, AlpnChallenges former) {
+        byDomain.computeIfAbsent(domain, former.byDomain::get);
+    }
+
+    /** The authority has decided. */
+    public void remove(String domain) {
+        byDomain.remove(domain);
+    }
+
+    @Nullable Site answering(ClientHello hello) {
+        return hello.protocols().equals(PROTOCOL) ? byDomain.get(hello.host()) : null;
+    }
+
+    /**
+     * Ends the connection with its handshake, which has passed by the listener's {@code verify}.
+     */
+    static final class HandshakeOnly extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext ctx, Object message) {
+            ReferenceCountUtil.release(message);
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+            ChannelFuture _ = ctx.close();
+        }
+    }
+}

@@ -1,0 +1,239 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch.Extra;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands {@code show|new|set|commit|abort|del ssl cert} of the runtime socket (management
+ * manual 9.3), with HAProxy 2.6's answers. What they change is gone with the next reload, which
+ * reads the files. Any thread.
+ */
+public final class CertificateCommands {
+
+    private final Supplier<LoadedTlsContexts> running;
+    private @Nullable Transaction transaction;
+
+    /** A certificate that was set and not committed; a reload makes it void. */
+    private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
+
+    /** What {@code set ssl cert} is about: a certificate, or only a part of it. */
+    private record Target(String file, @Nullable Extra part) {
+        static Target of(String named, TlsFiles files) {
+            if (!files.certificates().containsKey(named)) {
+                for (String file : files.certificates().keySet()) {
+                    for (Extra part : List.of(Extra.KEY, Extra.OCSP, Extra.ISSUER)) {
+                        if (files.loader().search().companion(file, part).equals(named)) {
+                            return new Target(file, part);
+                        }
+                    }
+                }
+            }
+            return new Target(named, null);
+        }
+
+        PemBundle put(String payload, PemBundle base) throws GeneralSecurityException {
+            if (part == Extra.OCSP) {
+                return base.with(
+                        base.stapling()
+                                .withResponse(
+                                        OcspResponse.parse(
+                                                Base64.getMimeDecoder().decode(payload),
+                                                Instant.now())));
+            }
+            PemBundle given = PemBundle.parse(payload);
+            boolean key = part == Extra.KEY;
+            if (key ? given.key() == null : given.certificates().isEmpty()) {
+                throw new GeneralSecurityException(
+                        "unable to load %s from file '%s'."
+                                .formatted(key ? "private key" : "certificate", file));
+            }
+            if (part == Extra.ISSUER) {
+                return base.with(base.stapling().withIssuer(given.certificates().getFirst()));
+            }
+            return key ? base.withKeyOf(given) : given;
+        }
+    }
+
+    /**
+     * @param running of the configuration in force
+     */
+    public CertificateCommands(Supplier<LoadedTlsContexts> running) {
+        this.running = running;
+    }
+
+    private @Nullable Transaction ongoing() {
+        Transaction begun = transaction;
+        return begun != null && begun.contexts == running.get() ? begun : null;
+    }
+
+    /** {@code show ssl cert [[*]FILE[.ocsp]]}. */
+    public synchronized String show(List<String> rest) {
+        Transaction begun = ongoing();
+        TlsFiles files = running.get().files();
+        if (rest.isEmpty()) {
+            String before = begun == null ? "" : "# transaction\n*" + begun.file + "\n";
+            StringBuilder out = new StringBuilder(before + "# filename\n");
+            files.certificates().keySet().forEach(name -> out.append(name).append('\n'));
+            return out.toString();
+        }
+        String name = rest.getFirst();
+        boolean pending = name.startsWith("*");
+        Target target = Target.of(pending ? name.substring(1) : name, files);
+        PemBundle bundle = files.certificates().get(target.file);
+        if (pending) {
+            bundle = begun != null && begun.file.equals(target.file) ? begun.bundle : null;
+        }
+        if (bundle != null && target.part == Extra.OCSP) {
+            return OcspCommands.details(bundle.stapling().response());
+        }
+        if (bundle == null || target.part != null) {
+            return "Can't display the certificate: Not found or the certificate is a bundle!\n";
+        }
+        boolean used = new FileUses(running.get()).ofCertificate(name) > 0;
+        return details(name, used ? "Used" : "Unused", bundle);
+    }
+
+    private static String details(String name, String status, PemBundle bundle) {
+        List<?> certificates = bundle.certificates();
+        String about =
+                certificates.isEmpty()
+                        ? ""
+                        : CertificateText.of(bundle.certificates().getFirst())
+                                + CertificateText.chain(bundle.certificates());
+        return "Filename: %s\nStatus: %s\n%sOCSP Response Key: %s\n"
+                .formatted(
+                        name,
+                        certificates.isEmpty() ? "Empty" : status,
+                        about,
+                        bundle.stapling().key(bundle.certificates()));
+    }
+
+    /** {@code new ssl cert FILE}. */
+    public synchronized String create(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'new ssl cert' expects a filename\n";
+        }
+        String name = rest.getFirst();
+        if (running.get().files().certificates().containsKey(name)) {
+            return "Certificate '" + name + "' already exists!\n";
+        }
+        String trouble = running.get().attempt(now -> now.withCertificate(name, PemBundle.EMPTY));
+        return trouble == null ? "New empty certificate store '" + name + "'!\n" : trouble;
+    }
+
+    /**
+     * {@code set ssl cert FILE}, or {@code FILE.key}, {@code FILE.ocsp}, {@code FILE.issuer} for
+     * that part alone.
+     *
+     * @param payload in PEM; an OCSP response in base64
+     */
+    public synchronized String set(List<String> rest, @Nullable String payload) {
+        if (rest.isEmpty() || payload == null) {
+            return "'set ssl cert expects a filename and a certificate as a payload\n";
+        }
+        String named = rest.getFirst();
+        TlsFiles files = running.get().files();
+        Target target = Target.of(named, files);
+        String file = target.file;
+        String failed = "Can't update " + named + "!\n";
+        PemBundle before = files.certificates().get(file);
+        if (before == null) {
+            return "Can't replace a certificate which is not referenced by the configuration!\n"
+                    + failed;
+        }
+        Transaction begun = ongoing();
+        if (begun != null && !begun.file.equals(file)) {
+            return "The ongoing transaction is about '%s' but you are trying to set '%s'\n%s"
+                    .formatted(begun.file, file, failed);
+        }
+        try {
+            PemBundle next = target.put(payload, begun == null ? before : begun.bundle);
+            transaction = new Transaction(running.get(), file, next);
+        } catch (GeneralSecurityException | IllegalArgumentException damaged) {
+            return damaged.getMessage() + "\nCan't load the payload\n" + failed;
+        }
+        return "Transaction %s for certificate %s!\n"
+                .formatted(begun == null ? "created" : "updated", file);
+    }
+
+    /** {@code commit ssl cert FILE}: handshakes that begin now see it. */
+    public synchronized String commit(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'commit ssl cert expects a filename\n";
+        }
+        String file = rest.getFirst();
+        Transaction begun = ongoing();
+        String trouble;
+        if (begun == null) {
+            trouble = "No ongoing transaction! !\n";
+        } else if (!begun.file.equals(file)) {
+            trouble =
+                    "The ongoing transaction is about '%s' but you are trying to set '%s'\n"
+                            .formatted(begun.file, file);
+        } else if (begun.bundle.key() == null || begun.bundle.certificates().isEmpty()) {
+            trouble = "The transaction must contain at least a certificate and a private key!\n";
+        } else {
+            trouble = running.get().attempt(now -> committed(now, begun));
+        }
+        if (trouble != null) {
+            return trouble + "Can't commit " + file + "!\n";
+        }
+        transaction = null;
+        int uses = new FileUses(running.get()).ofCertificate(file);
+        return "Committing " + file + ".".repeat(uses) + "\nSuccess!\n";
+    }
+
+    private static TlsFiles committed(TlsFiles files, Transaction begun)
+            throws IOException, GeneralSecurityException {
+        PemBundle whole = files.loader().completed(begun.bundle.checked(begun.file));
+        whole.stapling().check(whole.certificates());
+        return files.withCertificate(begun.file, whole);
+    }
+
+    /** {@code abort ssl cert FILE}. */
+    public synchronized String abort(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'abort ssl cert' expects a filename\n";
+        }
+        String file = rest.getFirst();
+        Transaction begun = ongoing();
+        if (begun == null) {
+            return "No ongoing transaction!\n";
+        }
+        if (!begun.file.equals(file)) {
+            return ("The ongoing transaction is about '%s' but you are trying to abort a"
+                            + " transaction for '%s'\n")
+                    .formatted(begun.file, file);
+        }
+        transaction = null;
+        return "Transaction aborted for certificate '" + file + "'!\n";
+    }
+
+    /** {@code del ssl cert FILE}, which nobody may use. */
+    public synchronized String delete(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'del ssl cert' expects a certificate name\n";
+        }
+        String file = rest.getFirst();
+        Transaction begun = ongoing();
+        if (begun != null && begun.file.equals(file)) {
+            return "Can't remove the certificate: ongoing transaction for the certificate '%s'\n"
+                    .formatted(file);
+        }
+        String failed = "Can't remove the certificate: certificate '" + file + "' ";
+        if (!running.get().files().certificates().containsKey(file)) {
+            return failed + "doesn't exist!\n\n";
+        }
+        if (new FileUses(running.get()).ofCertificate(file) > 0) {
+            return failed + "in use, can't be deleted!\n\n";
+        }
+        String trouble = running.get().attempt(now -> now.withCertificate(file, null));
+        return trouble == null ? "Certificate '" + file + "' deleted!\n" : trouble;
+    }
+}

@@ -1,0 +1,145 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.model.KeyPlaces;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** Reads what {@code crt}, {@code crt-list} and {@code ca-file} name (manual 5.1). */
+final class CertificateFiles {
+
+    /** Companions of a certificate file, not certificates of their own. */
+    private static final Set<String> COMPANION_ENDINGS =
+            Set.of(".key", ".ocsp", ".issuer", ".sctl", ".dh", ".pass");
+
+    private CertificateFiles() {}
+
+    /** A certificate with its key. */
+    record Identity(Path file, PemBundle bundle) {}
+
+    /** One file, or each file of a directory in the order of their names. */
+    static List<Identity> identities(String path, CertificateSearch search)
+            throws IOException, GeneralSecurityException {
+        return StartupFiles.isDirectory(Path.of(path))
+                ? identities(directory(path), search)
+                : List.of(new Identity(Path.of(path), withKey(Path.of(path), search)));
+    }
+
+    /** The certificates of a {@code crt-list}. */
+    static List<Identity> fromList(String path, CertificateSearch search)
+            throws IOException, GeneralSecurityException {
+        return identities(list(path, search), search);
+    }
+
+    private static List<Identity> identities(CertificateList list, CertificateSearch search)
+            throws IOException, GeneralSecurityException {
+        List<Identity> identities = new ArrayList<>();
+        for (CertificateList.Entry entry : list.entries()) {
+            Path file = Path.of(entry.file());
+            identities.add(new Identity(file, withKey(file, search)));
+        }
+        return identities;
+    }
+
+    /** What a directory has now, in the order of names. */
+    static CertificateList directory(String path) throws IOException {
+        List<CertificateList.Entry> entries = new ArrayList<>();
+        for (Path file : StartupFiles.list(Path.of(path))) {
+            if (own(file)) {
+                entries.add(
+                        new CertificateList.Entry(0, file.toString(), LineOptions.NONE, List.of()));
+            }
+        }
+        return new CertificateList(path, true, entries);
+    }
+
+    /** What the lines {@code FILE [options] [name ...]} of a {@code crt-list} say. */
+    static CertificateList list(String path, CertificateSearch search) throws IOException {
+        List<CertificateList.Entry> entries = new ArrayList<>();
+        List<String> lines =
+                StartupFiles.text(Path.of(path), StandardCharsets.UTF_8).lines().toList();
+        for (int index = 0; index < lines.size(); index++) {
+            String content = lines.get(index).strip();
+            if (!content.isEmpty() && !content.startsWith("#")) {
+                try {
+                    entries.addAll(
+                            unbundled(
+                                    CertificateList.Entry.parse(index + 1, content, search),
+                                    search));
+                } catch (IllegalArgumentException wrong) {
+                    throw new IOException("line " + (index + 1) + ": " + wrong.getMessage(), wrong);
+                }
+            }
+        }
+        return new CertificateList(path, false, entries);
+    }
+
+    private static List<CertificateList.Entry> unbundled(
+            CertificateList.Entry entry, CertificateSearch search) {
+        List<CertificateList.Entry> parts =
+                search.bundle(entry.file()).stream()
+                        .filter(file -> StartupFiles.exists(Path.of(file)))
+                        .map(
+                                file ->
+                                        new CertificateList.Entry(
+                                                entry.line(),
+                                                file,
+                                                entry.options(),
+                                                entry.filters()))
+                        .toList();
+        return parts.isEmpty() || StartupFiles.exists(Path.of(entry.file()))
+                ? List.of(entry)
+                : parts;
+    }
+
+    static PemBundle read(Path file) throws IOException, GeneralSecurityException {
+        return PemBundle.parse(StartupFiles.text(file, StandardCharsets.ISO_8859_1));
+    }
+
+    /**
+     * A certificate file with its key, which may be in a file of its own ({@link KeyPlaces}).
+     *
+     * @throws GeneralSecurityException for what is no certificate with its key
+     */
+    static PemBundle withKey(Path file) throws IOException, GeneralSecurityException {
+        return withKey(file, CertificateSearch.DEFAULT);
+    }
+
+    static PemBundle withKey(Path file, CertificateSearch search)
+            throws IOException, GeneralSecurityException {
+        PemBundle bundle = read(file);
+        if (bundle.certificates().isEmpty()) {
+            throw new GeneralSecurityException("no certificate in it");
+        }
+        if (bundle.key() == null) {
+            if (!search.extras().contains(CertificateSearch.Extra.KEY)) {
+                throw new GeneralSecurityException(
+                        "no private key in it, and 'ssl-load-extra-files' lacks 'key'");
+            }
+            Path keyFile = keyBeside(file, search);
+            if (!StartupFiles.exists(keyFile)) {
+                throw new GeneralSecurityException(
+                        "no private key in it, and no file " + keyFile + " beside it");
+            }
+            bundle = bundle.withKeyOf(read(keyFile));
+        }
+        return bundle;
+    }
+
+    /** Where the key is that is not in the certificate's file. */
+    static Path keyBeside(Path file, CertificateSearch search) {
+        List<Path> places = search.keyPlaces(file.toString()).stream().map(Path::of).toList();
+        return places.stream().filter(StartupFiles::exists).findFirst().orElse(places.getFirst());
+    }
+
+    private static boolean own(Path file) {
+        String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
+        return !name.startsWith(".") && COMPANION_ENDINGS.stream().noneMatch(name::endsWith);
+    }
+}

@@ -1,0 +1,187 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands {@code show|add|del ssl crt-list} of the runtime socket (management manual 9.3),
+ * with HAProxy 2.6's answers. A directory that {@code crt} names is such a list. Any thread.
+ */
+public final class CertificateListCommands {
+
+    private static final String CANNOT_EDIT = "Can't edit the crt-list: ";
+    private static final String CANNOT_DELETE = "Can't delete the entry: ";
+
+    private final Supplier<LoadedTlsContexts> running;
+
+    /**
+     * @param running of the configuration in force
+     */
+    public CertificateListCommands(Supplier<LoadedTlsContexts> running) {
+        this.running = running;
+    }
+
+    /** {@code show ssl crt-list [-n] [LIST]}. */
+    public String show(List<String> rest) {
+        TlsFiles files = running.get().files();
+        boolean numbered = !rest.isEmpty() && rest.getFirst().equals("-n");
+        List<String> names = numbered ? rest.subList(1, rest.size()) : rest;
+        if (names.isEmpty() && numbered) {
+            return "'show ssl crt-list -n' expects a filename or a directory\n";
+        }
+        if (names.isEmpty()) {
+            return files.lists().keySet().stream()
+                    .map(name -> name + "\n")
+                    .collect(Collectors.joining());
+        }
+        CertificateList list = files.lists().get(withoutSlashes(names.getFirst()));
+        if (list == null) {
+            return "didn't find the specified filename\n";
+        }
+        StringBuilder out = new StringBuilder("# " + list.name() + "\n");
+        for (CertificateList.Entry entry : list.entries()) {
+            out.append(entry.file()).append(numbered ? ":" + entry.line() : "");
+            out.append(entry.options().text());
+            entry.filters().forEach(name -> out.append(' ').append(name));
+            out.append('\n');
+        }
+        return out.toString();
+    }
+
+    /**
+     * {@code add ssl crt-list LIST FILE}.
+     *
+     * @param payload a line with options and names instead of the file
+     */
+    public String add(List<String> rest, @Nullable String payload) {
+        if (rest.isEmpty() || (rest.size() < 2 && (payload == null || payload.isBlank()))) {
+            return "'add ssl crtlist' expects a filename and a certificate name\n";
+        }
+        TlsFiles files = running.get().files();
+        String name = withoutSlashes(rest.getFirst());
+        CertificateList list = files.lists().get(name);
+        if (list == null) {
+            return CANNOT_EDIT + "crt-list '" + name + "' does not exist!\n";
+        }
+        String line = payload == null ? rest.get(1) : payload.strip();
+        if (line.contains("\n")) {
+            return CANNOT_EDIT + "only one line of payload is supported!\n";
+        }
+        CertificateList.Entry entry;
+        try {
+            entry = CertificateList.Entry.parse(list.nextLine(), line, files.loader().search());
+        } catch (IllegalArgumentException wrong) {
+            return CANNOT_EDIT + wrong.getMessage() + "\n";
+        }
+        String file = entry.file();
+        String trouble = unfit(list, entry, files);
+        if (trouble == null) {
+            trouble = running.get().attempt(now -> now.withList(list.with(entry)));
+        }
+        return trouble != null
+                ? CANNOT_EDIT + trouble
+                : "Inserting certificate '%s' in crt-list '%s'%s\nSuccess!\n"
+                        .formatted(
+                                file, name, ".".repeat(new FileUses(running.get()).ofList(name)));
+    }
+
+    private static @Nullable String unfit(
+            CertificateList list, CertificateList.Entry entry, TlsFiles files) {
+        for (String keyword : List.of("ca-file", "ca-verify-file", "crl-file")) {
+            String named = entry.options().values().get(keyword);
+            if (named != null
+                    && !named.equals(CertificateSearch.SYSTEM_CA)
+                    && !files.authorities().containsKey(named)
+                    && !files.revocations().containsKey(named)) {
+                return "'%s' : unable to load %s\n".formatted(keyword, named);
+            }
+        }
+        String file = entry.file();
+        if (list.isDirectory() && !file.startsWith(list.name() + "/")) {
+            return "'%s' is a directory, certificate path '%s' must contain the directory path\n"
+                    .formatted(list.name(), file);
+        }
+        if (list.isDirectory() && !list.entriesOf(file).isEmpty()) {
+            return "file already exists in this directory!\n";
+        }
+        return missing(file, files);
+    }
+
+    private static @Nullable String missing(String file, TlsFiles files) {
+        PemBundle bundle = files.certificates().get(file);
+        return bundle == null
+                ? "certificate '" + file + "' does not exist!\n"
+                : bundle.certificates().isEmpty() ? "certificate '" + file + "' is empty!\n" : null;
+    }
+
+    /** {@code del ssl crt-list LIST FILE[:LINE]}. */
+    public String delete(List<String> rest) {
+        if (rest.size() < 2) {
+            return "'del ssl crtlist' expects a filename and a certificate name\n";
+        }
+        TlsFiles files = running.get().files();
+        String name = withoutSlashes(rest.getFirst());
+        CertificateList list = files.lists().get(name);
+        if (list == null) {
+            return CANNOT_DELETE + "crt-list '" + name + "' does not exist!\n";
+        }
+        String[] parts = rest.get(1).split(":", 2);
+        if (parts.length > 1 && !parts[1].matches("[0-9]+")) {
+            return CANNOT_DELETE
+                    + "wrong line number after colons in '%s'!\n".formatted(rest.get(1));
+        }
+        String file = parts[0];
+        String missing = missing(file, files);
+        if (missing != null) {
+            return CANNOT_DELETE + missing;
+        }
+        List<CertificateList.Entry> found = list.entriesOf(file);
+        String wanted = parts.length > 1 ? parts[1] : "";
+        List<CertificateList.Entry> chosen =
+                found.stream()
+                        .filter(e -> wanted.isEmpty() || wanted.equals("" + e.line()))
+                        .toList();
+        if (chosen.size() != 1) {
+            return CANNOT_DELETE + unclear(list, file, found, chosen.isEmpty());
+        }
+        return delete(list, chosen.getFirst());
+    }
+
+    private static String unclear(
+            CertificateList list, String file, List<CertificateList.Entry> found, boolean none) {
+        if (found.isEmpty()) {
+            return "certificate '%s' can't be found in crt-list '%s'!\n"
+                    .formatted(file, list.name());
+        }
+        String lines =
+                found.stream().map(e -> "" + e.line()).collect(Collectors.joining(", ", "(", ")"));
+        return none
+                ? ("found a certificate '%s' but the line number is incorrect, please specify a"
+                                + " correct line number preceded by colons %s!\n")
+                        .formatted(file, lines)
+                : ("found the certificate '%s' in several entries, please specify a line number"
+                                + " preceded by colons %s!\n")
+                        .formatted(file, lines);
+    }
+
+    private String delete(CertificateList list, CertificateList.Entry entry) {
+        List<String> frontends = new FileUses(running.get()).defaultOf(list);
+        if (entry.equals(list.entries().getFirst()) && !frontends.isEmpty()) {
+            return (CANNOT_DELETE
+                            + "certificate '%s' cannot be deleted, it is used as default"
+                            + " certificate by the following frontends:\n\t- %s\n\n")
+                    .formatted(entry.file(), String.join("\n\t- ", frontends));
+        }
+        String trouble = running.get().attempt(now -> now.withList(list.without(entry)));
+        return trouble != null
+                ? CANNOT_DELETE + trouble
+                : "Entry '%s' deleted in crtlist '%s'!\n".formatted(entry.file(), list.name());
+    }
+
+    private static String withoutSlashes(String name) {
+        return name.replaceFirst("(?<=[^/])/+$", "");
+    }
+}

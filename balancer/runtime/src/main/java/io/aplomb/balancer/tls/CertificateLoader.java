@@ -1,0 +1,107 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.model.CertificateSearch.Extra;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads a certificate with all that {@code global} says belongs to it: key, chain, OCSP response.
+ * Any thread.
+ */
+final class CertificateLoader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CertificateLoader.class);
+
+    private final CertificateSearch search;
+
+    /** Those of {@code issuers-chain-path}, once a certificate has needed one. */
+    private @Nullable List<List<X509Certificate>> chains;
+
+    CertificateLoader(CertificateSearch search) {
+        this.search = search;
+    }
+
+    CertificateSearch search() {
+        return search;
+    }
+
+    /**
+     * @param former what the file held before, whose OCSP response stays if the new one is of no
+     *     use
+     */
+    PemBundle load(String file, PemBundle former) throws IOException, GeneralSecurityException {
+        PemBundle bundle = completed(CertificateFiles.withKey(Path.of(file), search).checked(file));
+        Path responseFile = companion(file, Extra.OCSP);
+        if (responseFile == null) {
+            return bundle;
+        }
+        Stapling stapling = Stapling.NONE.withResponse(null);
+        Path issuerFile = companion(file, Extra.ISSUER);
+        if (issuerFile != null) {
+            stapling =
+                    stapling.withIssuer(
+                            TlsFileReader.authorities(issuerFile.toString())
+                                    .certificates()
+                                    .getFirst());
+        }
+        try {
+            byte[] der = StartupFiles.bytes(responseFile);
+            Stapling filled =
+                    der.length == 0
+                            ? stapling
+                            : stapling.withResponse(OcspResponse.parse(der, Instant.now()));
+            filled.check(bundle.certificates());
+            return bundle.with(filled);
+        } catch (GeneralSecurityException useless) {
+            LOG.warn("{} is not stapled: {}", responseFile, useless.getMessage());
+            return bundle.with(
+                    former.certificates().equals(bundle.certificates())
+                            ? stapling.withResponse(former.stapling().response())
+                            : stapling);
+        }
+    }
+
+    /** With the chain of its issuer, if it came without one. */
+    PemBundle completed(PemBundle bundle) throws IOException, GeneralSecurityException {
+        if (bundle.certificates().size() == 1) {
+            X509Certificate own = bundle.certificates().getFirst();
+            for (List<X509Certificate> chain : chains()) {
+                if (!chain.isEmpty()
+                        && !chain.contains(own)
+                        && ChainVerifier.isNamedBy(chain.getFirst(), own)) {
+                    return bundle.withChain(Stream.concat(Stream.of(own), chain.stream()).toList());
+                }
+            }
+        }
+        return bundle;
+    }
+
+    private synchronized List<List<X509Certificate>> chains()
+            throws IOException, GeneralSecurityException {
+        if (chains == null) {
+            List<List<X509Certificate>> read = new ArrayList<>();
+            for (String folder : search.issuerFolders()) {
+                for (CertificateList.Entry entry : CertificateFiles.directory(folder).entries()) {
+                    read.add(CertificateFiles.read(Path.of(entry.file())).certificates());
+                }
+            }
+            chains = read;
+        }
+        return chains;
+    }
+
+    private @Nullable Path companion(String file, Extra extra) {
+        Path path = Path.of(search.companion(file, extra));
+        return search.extras().contains(extra) && StartupFiles.exists(path) ? path : null;
+    }
+}

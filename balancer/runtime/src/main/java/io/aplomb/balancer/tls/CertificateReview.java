@@ -1,0 +1,126 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.model.TlsServer;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.security.auth.x500.X500Principal;
+
+/**
+ * What there is to say about a certificate before clients say it.
+ *
+ * @param file that it is in
+ * @param trouble why it cannot be used at all; empty where it can
+ * @param untilMs when it ends, in milliseconds since 1970
+ * @param names DNS names and addresses that it is for
+ * @param chainEnds false where it says itself that there is another one above it, which is neither
+ *     in the file nor one that clients have
+ * @param keyFits whether the private key belongs to it
+ */
+public record CertificateReview(
+        String file,
+        String trouble,
+        long untilMs,
+        List<String> names,
+        boolean chainEnds,
+        boolean keyFits) {
+
+    /** RFC 5280 section 4.2.2.1, where an issuer's certificate can be had. */
+    private static final String AUTHORITY_ACCESS = "1.3.6.1.5.5.7.1.1";
+
+    /** The object identifier {@code id-ad-caIssuers} in DER. */
+    private static final byte[] ISSUERS = {0x2B, 0x06, 0x01, 0x05, 0x05, 0x07, 0x30, 0x02};
+
+    private static final int NAME = 2;
+    private static final int ADDRESS = 7;
+
+    /** Keeps a copy. */
+    public CertificateReview {
+        names = List.copyOf(names);
+    }
+
+    /** Of all certificates of a listener, read as the proxy reads them. */
+    public static List<CertificateReview> of(TlsServer settings, CertificateSearch search) {
+        List<CertificateReview> reviews = new ArrayList<>();
+        for (TlsServer.Source source : settings.sources()) {
+            String path = source.path();
+            try {
+                List<CertificateFiles.Identity> found =
+                        source.isList()
+                                ? CertificateFiles.fromList(path, search)
+                                : CertificateFiles.identities(path, search);
+                found.forEach(each -> reviews.add(of(each)));
+            } catch (IOException | GeneralSecurityException failed) {
+                reviews.add(unusable(path, failed));
+            }
+        }
+        return reviews;
+    }
+
+    private static CertificateReview unusable(String file, Exception failed) {
+        String why = failed instanceof IOException ? failed.toString() : failed.getMessage();
+        return new CertificateReview(file, String.valueOf(why), 0, List.of(), true, true);
+    }
+
+    private static CertificateReview of(CertificateFiles.Identity identity) {
+        List<X509Certificate> chain = identity.bundle().certificates();
+        X509Certificate own = chain.getFirst();
+        PrivateKey key = identity.bundle().key();
+        try {
+            return new CertificateReview(
+                    identity.file().toString(),
+                    "",
+                    own.getNotAfter().toInstant().toEpochMilli(),
+                    names(own),
+                    ends(chain.getLast()),
+                    key != null && KeyFit.fits(key, own));
+        } catch (GeneralSecurityException failed) {
+            return unusable(identity.file().toString(), failed);
+        }
+    }
+
+    private static List<String> names(X509Certificate certificate)
+            throws CertificateParsingException {
+        Collection<List<?>> alternatives = certificate.getSubjectAlternativeNames();
+        List<String> names = new ArrayList<>();
+        for (List<?> each : alternatives == null ? List.<List<?>>of() : alternatives) {
+            if (each.getFirst().equals(NAME) || each.getFirst().equals(ADDRESS)) {
+                names.add(String.valueOf(each.get(1)));
+            }
+        }
+        return names;
+    }
+
+    private static boolean ends(X509Certificate last) throws GeneralSecurityException {
+        X500Principal issuer = last.getIssuerX500Principal();
+        byte[] access = last.getExtensionValue(AUTHORITY_ACCESS);
+        return issuer.equals(last.getSubjectX500Principal())
+                || access == null
+                || !contains(access, ISSUERS)
+                || knownAuthorities().contains(issuer);
+    }
+
+    private static boolean contains(byte[] octets, byte[] part) {
+        for (int at = 0; at + part.length <= octets.length; at++) {
+            if (Arrays.equals(octets, at, at + part.length, part, 0, part.length)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Set<X500Principal> knownAuthorities() throws GeneralSecurityException {
+        return TrustedAuthorities.ofMachine().stream()
+                .map(X509Certificate::getSubjectX500Principal)
+                .collect(Collectors.toSet());
+    }
+}

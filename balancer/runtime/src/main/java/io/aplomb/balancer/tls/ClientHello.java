@@ -1,0 +1,143 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.expr.facts.CipherSuites;
+import io.aplomb.balancer.expr.facts.ClientOffer;
+import io.aplomb.base.Bytes;
+import io.aplomb.base.hash.XxHash;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What of a client's first message decides about certificate and settings (RFC 8446 section 4.1.2).
+ *
+ * @param serverName as it was sent (RFC 6066 section 3), null for none
+ * @param protocols of ALPN (RFC 7301)
+ * @param namesSession it brings a session id, and no ticket that would count instead (RFC 5077
+ *     section 3.4)
+ */
+record ClientHello(
+        @Nullable String serverName,
+        List<String> protocols,
+        boolean namesSession,
+        ClientOffer offer) {
+
+    private static final int RANDOM_BYTES = 32;
+    private static final int SERVER_NAME = 0;
+    private static final int GROUPS = 10;
+    private static final int POINT_FORMATS = 11;
+    private static final int SIGNATURES = 13;
+    private static final int ALPN = 16;
+    private static final int TICKET = 35;
+    private static final int VERSIONS = 43;
+    private static final int TLS_1_0 = 0x0301;
+
+    /** The low byte of the signature schemes of ECDSA. */
+    private static final int ECDSA = 3;
+
+    /** Stands for what is no hello; the engine says what is wrong with it. */
+    static final ClientHello UNREADABLE = of(0, false, Unpooled.EMPTY_BUFFER, Map.of());
+
+    /** Reads the message behind its type and length; throws nothing, whatever the bytes. */
+    static ClientHello read(ByteBuf message) {
+        try {
+            ByteBuf in = message.slice();
+            int version = in.readUnsignedShort();
+            in.skipBytes(RANDOM_BYTES);
+            boolean hasId = in.readSlice(in.readUnsignedByte()).isReadable();
+            ByteBuf ciphers = vector16(in);
+            in.skipBytes(in.readUnsignedByte()); // compression methods
+            ByteBuf rest = in.isReadable() ? vector16(in) : in;
+            Map<Integer, ByteBuf> extensions = new LinkedHashMap<>();
+            while (rest.isReadable()) {
+                extensions.put(rest.readUnsignedShort(), vector16(rest));
+            }
+            return of(version, hasId, ciphers, extensions);
+        } catch (IndexOutOfBoundsException truncated) {
+            return UNREADABLE;
+        }
+    }
+
+    private static ClientHello of(
+            int version, boolean hasId, ByteBuf ciphers, Map<Integer, ByteBuf> extensions) {
+        ByteBuf names = vector16(extensions.get(SERVER_NAME));
+        String name = names.isReadable() && names.readByte() == 0 ? text(vector16(names)) : null;
+        List<String> protocols = new ArrayList<>();
+        ByteBuf offered = vector16(extensions.get(ALPN));
+        while (offered.isReadable()) {
+            protocols.add(text(vector8(offered)));
+        }
+        ByteBuffer types = ByteBuffer.allocate(Short.BYTES * extensions.size());
+        extensions.keySet().forEach(type -> types.putShort(type.shortValue()));
+        return new ClientHello(
+                name,
+                protocols,
+                hasId && !extensions.getOrDefault(TICKET, Unpooled.EMPTY_BUFFER).isReadable(),
+                new ClientOffer(
+                        version,
+                        XxHash.hash64(ByteBufUtil.getBytes(ciphers), 0),
+                        copy(ciphers),
+                        Bytes.of(types.array()),
+                        copy(vector16(extensions.get(GROUPS))),
+                        copy(vector8(extensions.get(POINT_FORMATS))),
+                        copy(vector8(extensions.get(VERSIONS))),
+                        copy(vector16(extensions.get(SIGNATURES)))));
+    }
+
+    /** The name to look for: in lower case, empty for none. */
+    String host() {
+        return serverName == null ? "" : serverName.toLowerCase(Locale.ROOT);
+    }
+
+    /** The highest of our versions that the client speaks; that of its hello when there is none. */
+    String version(List<String> ours) {
+        for (String name : ours.reversed()) {
+            int code = TLS_1_0 + TlsParameters.VERSIONS.indexOf(name);
+            if (offer.versions().length() == 0
+                    ? code <= offer.version()
+                    : ClientOffer.codes(offer.versions()).anyMatch(each -> each == code)) {
+                return name;
+            }
+        }
+        return this == UNREADABLE
+                ? ours.getLast()
+                : TlsParameters.VERSIONS.get(
+                        Math.clamp(
+                                offer.version() - TLS_1_0, 0, TlsParameters.VERSIONS.size() - 1));
+    }
+
+    /**
+     * Whether the client can use an ECDSA certificate; before TLS 1.3 that takes a cipher suite
+     * too.
+     */
+    boolean takesEcdsa(List<String> ourVersions) {
+        return ClientOffer.codes(offer.signatures()).anyMatch(scheme -> (scheme & 0xFF) == ECDSA)
+                && (version(ourVersions).equals("TLSv1.3")
+                        || ClientOffer.codes(offer.ciphers())
+                                .anyMatch(suite -> CipherSuites.name(suite).contains("ECDSA")));
+    }
+
+    private static ByteBuf vector8(@Nullable ByteBuf in) {
+        return in == null ? Unpooled.EMPTY_BUFFER : in.readSlice(in.readUnsignedByte());
+    }
+
+    private static ByteBuf vector16(@Nullable ByteBuf in) {
+        return in == null ? Unpooled.EMPTY_BUFFER : in.readSlice(in.readUnsignedShort());
+    }
+
+    private static Bytes copy(ByteBuf in) {
+        return Bytes.of(ByteBufUtil.getBytes(in));
+    }
+
+    private static String text(ByteBuf in) {
+        return in.toString(StandardCharsets.ISO_8859_1);
+    }
+}

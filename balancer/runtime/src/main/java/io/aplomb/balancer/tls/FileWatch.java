@@ -1,0 +1,141 @@
+package io.aplomb.balancer.tls;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes certificate files over when they were renewed on disk, in place, by renaming or behind
+ * symbolic links. What cannot be used is refused with a line in the log, and the former one stays.
+ *
+ * <p>It looks at the files instead of having the kernel tell: that sees through links to other
+ * folders and over network file systems, and costs a few microseconds a file.
+ */
+public final class FileWatch implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FileWatch.class);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+
+    private final LoadedTlsContexts contexts;
+
+    /** Files as they were when they were read, or refused. */
+    private final Map<String, List<FileStamp>> judged;
+
+    /** Files as the last look found them: one that is being written changes from look to look. */
+    private final Map<String, List<FileStamp>> seen = new HashMap<>();
+
+    private final Thread thread =
+            Thread.ofVirtual().name("certificate-files").unstarted(this::watch);
+
+    FileWatch(LoadedTlsContexts contexts) {
+        this.contexts = contexts;
+        this.judged = new HashMap<>(contexts.stamps());
+    }
+
+    /** Watches until it is closed. */
+    public static FileWatch start(LoadedTlsContexts contexts) {
+        FileWatch watch = new FileWatch(contexts);
+        watch.thread.start();
+        return watch;
+    }
+
+    private void watch() {
+        try {
+            while (true) {
+                Thread.sleep(PERIOD);
+                look();
+            }
+        } catch (InterruptedException closed) {
+            // This is how it ends.
+        }
+    }
+
+    /** Looks once; a file is taken over when two looks in a row found the same new one. */
+    void look() {
+        List<String> changed = changed();
+        if (!changed.isEmpty()) {
+            Renewal renewal = new Renewal();
+            renewal.run(() -> changed.forEach(this::takeOver));
+            renewal.remarks().forEach(remark -> LOG.warn("{}", remark));
+        }
+    }
+
+    private List<String> changed() {
+        List<String> changed = new ArrayList<>();
+        for (String name : names()) {
+            List<FileStamp> now =
+                    FileStamp.withCompanions(name, contexts.files().loader().search());
+            List<FileStamp> before = judged.putIfAbsent(name, now);
+            if (before == null || now.equals(before) || !now.equals(seen.put(name, now))) {
+                continue;
+            }
+            judged.put(name, now);
+            changed.add(name);
+        }
+        return changed;
+    }
+
+    private Set<String> names() {
+        TlsFiles files = contexts.files();
+        Set<String> names = new HashSet<>(files.certificates().keySet());
+        names.addAll(files.lists().keySet());
+        names.addAll(files.authorities().keySet());
+        names.addAll(files.revocations().keySet());
+        return names;
+    }
+
+    private void takeOver(String name) {
+        try {
+            TlsFiles files = contexts.files();
+            if (files.certificates().containsKey(name)) {
+                PemBundle renewed = files.loader().load(name, files.certificates().get(name));
+                if (renewed.equals(files.certificates().get(name))) {
+                    return; // touched, or written by us
+                }
+                contexts.change(now -> now.withCertificate(name, renewed));
+            }
+            if (files.lists().containsKey(name)) {
+                takeListOver(name);
+            }
+            if (files.authorities().containsKey(name)) {
+                PemBundle renewed = TlsFileReader.authorities(name);
+                contexts.change(now -> now.withAuthorities(name, renewed));
+            }
+            if (files.revocations().containsKey(name)) {
+                PemBundle renewed = TlsFileReader.revocations(name);
+                contexts.change(now -> now.withRevocations(name, renewed));
+            }
+            LOG.info("{} has changed and is in use now", name);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
+            String why =
+                    unusable instanceof NoSuchFileException missing
+                            ? "there is no file " + missing.getFile()
+                            : String.valueOf(unusable.getMessage());
+            LOG.warn("{} has changed and cannot be used, the former stays: {}", name, why);
+        }
+    }
+
+    private void takeListOver(String name) throws IOException, GeneralSecurityException {
+        contexts.change(
+                now -> {
+                    TlsFileReader reader = new TlsFileReader(now);
+                    reader.readList(name);
+                    judged.putAll(reader.stamps());
+                    return reader.files();
+                });
+    }
+
+    @Override
+    public void close() {
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,116 @@
+package io.aplomb.balancer.tls;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.internal.tcnative.SSL;
+import io.netty.util.ReferenceCountUtil;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Makes close_notify end one direction, as FIN does (RFC 8446 section 6.1; HAProxy does so in all
+ * versions of TLS). BoringSSL can, but Netty's engine ends both. Stands between the socket and the
+ * TLS handler; on the channel's loop only.
+ */
+public final class HalfClose extends ChannelInboundHandlerAdapter {
+
+    /** An engine that has this set takes the peer's close_notify as dealt with. */
+    private static final VarHandle RECEIVED_SHUTDOWN = receivedShutdown();
+
+    private final ReferenceCountedOpenSslEngine engine;
+    private boolean inputEnded;
+
+    private HalfClose(ReferenceCountedOpenSslEngine engine) {
+        this.engine = engine;
+    }
+
+    /** For a connection that is set up. No effect without TLS, or with the JDK's engine. */
+    public static void allow(Channel channel) {
+        ChannelHandlerContext place = channel.pipeline().context(SslHandler.class);
+        if (place != null) {
+            allow(place, (SslHandler) place.handler());
+        }
+    }
+
+    /** For a handler that is in that place, or is about to take it. */
+    static void allow(ChannelHandlerContext place, SslHandler handler) {
+        Boolean wanted = place.channel().config().getOption(ChannelOption.ALLOW_HALF_CLOSURE);
+        if (Boolean.TRUE.equals(wanted)
+                && handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {
+            RECEIVED_SHUTDOWN.set(engine, true);
+            place.pipeline().addBefore(place.name(), null, new HalfClose(engine));
+        }
+    }
+
+    /**
+     * Ends the output of a channel that has written all. Under TLS close_notify goes first: OpenSSL
+     * takes a bare FIN for a truncation.
+     */
+    public static void shutdownOutput(DuplexChannel channel) {
+        HalfClose tls = channel.pipeline().get(HalfClose.class);
+        long pointer = tls == null ? 0 : tls.engine.sslPointer();
+        if (pointer == 0 || (SSL.getShutdown(pointer) & SSL.SSL_SENT_SHUTDOWN) != 0) {
+            ChannelFuture _ = channel.shutdownOutput();
+            return;
+        }
+        if (SSL.shutdownSSL(pointer) < 0) {
+            SSL.clearError();
+        }
+        // The alert waits in the engine for the next write.
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                .addListener(
+                        _ -> {
+                            ChannelFuture _ = channel.shutdownOutput();
+                        });
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext ctx, Object message) {
+        if (inputEnded) {
+            ReferenceCountUtil.release(message);
+            return;
+        }
+        ctx.fireChannelRead(message);
+        long pointer = engine.sslPointer();
+        if (pointer != 0
+                && (SSL.getShutdown(pointer) & SSL.SSL_RECEIVED_SHUTDOWN) != 0
+                && !engine.isOutboundDone()) {
+            ctx.fireChannelReadComplete();
+            endInput(ctx);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            endInput(ctx);
+        } else {
+            ctx.fireUserEventTriggered(event);
+        }
+    }
+
+    private void endInput(ChannelHandlerContext ctx) {
+        if (!inputEnded) {
+            inputEnded = true;
+            ctx.fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
+        }
+    }
+
+    private static VarHandle receivedShutdown() {
+        Class<?> owner = ReferenceCountedOpenSslEngine.class;
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+                    .findVarHandle(owner, "receivedShutdown", boolean.class);
+        } catch (ReflectiveOperationException changed) {
+            throw new IllegalStateException("Netty's TLS engine has changed", changed);
+        }
+    }
+}

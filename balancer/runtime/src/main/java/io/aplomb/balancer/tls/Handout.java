@@ -1,0 +1,123 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.base.Bytes;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** What root has found where a configuration led it, for a process that may not look there. */
+public final class Handout {
+
+    /** What is at a path. */
+    sealed interface Entry {}
+
+    record File(FileStamp stamp, Bytes content) implements Entry {}
+
+    /**
+     * @param names of its regular files
+     */
+    record Directory(FileStamp stamp, List<Path> names) implements Entry {}
+
+    record Missing() implements Entry {}
+
+    /** Root has not looked, or could not. */
+    record Withheld(String reason) implements Entry {}
+
+    private final Map<Path, Entry> entries;
+
+    /**
+     * @param entries by absolute paths
+     */
+    Handout(Map<Path, Entry> entries) {
+        this.entries = Map.copyOf(entries);
+    }
+
+    Map<Path, Entry> entries() {
+        return entries;
+    }
+
+    /** In the form that {@link #read} takes. */
+    public void write(DataOutput out) throws IOException {
+        out.writeInt(entries.size());
+        for (Map.Entry<Path, Entry> each : entries.entrySet()) {
+            out.writeUTF(each.getKey().toString());
+            write(each.getValue(), out);
+        }
+    }
+
+    private static void write(Entry entry, DataOutput out) throws IOException {
+        switch (entry) {
+            case File(FileStamp stamp, Bytes content) -> {
+                byte[] octets = content.toArray();
+                out.writeByte('f');
+                write(stamp, out);
+                out.writeInt(octets.length);
+                out.write(octets);
+            }
+            case Directory(FileStamp stamp, List<Path> names) -> {
+                out.writeByte('d');
+                write(stamp, out);
+                out.writeInt(names.size());
+                for (Path name : names) {
+                    out.writeUTF(name.toString());
+                }
+            }
+            case Missing _ -> out.writeByte('m');
+            case Withheld(String reason) -> {
+                out.writeByte('w');
+                out.writeUTF(reason);
+            }
+        }
+    }
+
+    private static void write(FileStamp stamp, DataOutput out) throws IOException {
+        out.writeUTF(stamp.key());
+        out.writeLong(stamp.modified().to(TimeUnit.NANOSECONDS));
+        out.writeLong(stamp.sizeBytes());
+    }
+
+    /** What root has written: sizes are believed. */
+    public static Handout read(DataInput in) throws IOException {
+        Map<Path, Entry> entries = new HashMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            entries.put(Path.of(in.readUTF()), entry(in));
+        }
+        return new Handout(entries);
+    }
+
+    private static Entry entry(DataInput in) throws IOException {
+        return switch (in.readByte()) {
+            case 'f' -> new File(stamp(in), content(in));
+            case 'd' -> new Directory(stamp(in), names(in));
+            case 'm' -> new Missing();
+            case 'w' -> new Withheld(in.readUTF());
+            default -> throw new IOException("an entry of an unknown kind");
+        };
+    }
+
+    private static FileStamp stamp(DataInput in) throws IOException {
+        return new FileStamp(
+                in.readUTF(), FileTime.from(in.readLong(), TimeUnit.NANOSECONDS), in.readLong());
+    }
+
+    private static Bytes content(DataInput in) throws IOException {
+        byte[] octets = new byte[in.readInt()];
+        in.readFully(octets);
+        return Bytes.of(octets);
+    }
+
+    private static List<Path> names(DataInput in) throws IOException {
+        List<Path> names = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            names.add(Path.of(in.readUTF()));
+        }
+        return names;
+    }
+}

@@ -1,0 +1,124 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsTuning;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.ssl.SslClientHelloHandler;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.ReferenceCountUtil;
+import io.netty.util.concurrent.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for a client's hello, then gives its place to the TLS engine of the site that was asked
+ * for. One for each connection.
+ */
+final class HelloReader extends SslClientHelloHandler<ClientHello> {
+
+    /** A record with the fatal alert {@code unrecognized_name} (RFC 6066 section 3). */
+    private static final byte[] UNRECOGNIZED_NAME = {21, 3, 3, 0, 2, 2, 112};
+
+    /** Enough to tell HTTP by. */
+    private static final int HEADER_BYTES = 5;
+
+    private static final Pattern HTTP = Pattern.compile("GET |POST |HEAD |PUT ");
+
+    private final Sites sites;
+    private final AlpnChallenges challenges;
+    private final TlsSessionFacts facts = new TlsSessionFacts();
+    private boolean refused;
+
+    HelloReader(Sites sites, AlpnChallenges challenges) {
+        this.sites = sites;
+        this.challenges = challenges;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext ctx) {
+        facts.attachTo(ctx.channel());
+    }
+
+    /** Text costs no engine, and gets OpenSSL's reason: no record of TLS begins with a letter. */
+    @Override
+    protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
+            throws Exception {
+        if (refused) {
+            in.skipBytes(in.readableBytes());
+        } else if (in.readableBytes() < HEADER_BYTES || in.getByte(in.readerIndex()) < ' ') {
+            super.decode(ctx, in, out);
+        } else {
+            boolean http =
+                    HTTP.matcher(in.readCharSequence(HEADER_BYTES, StandardCharsets.US_ASCII))
+                            .lookingAt();
+            refuse(
+                    ctx,
+                    ClientHello.UNREADABLE,
+                    http ? OpenSslError.HTTP_REQUEST : OpenSslError.WRONG_VERSION_NUMBER);
+        }
+    }
+
+    @Override
+    protected Future<ClientHello> lookup(ChannelHandlerContext ctx, @Nullable ByteBuf message) {
+        return ctx.executor()
+                .newSucceededFuture(
+                        message == null ? ClientHello.UNREADABLE : ClientHello.read(message));
+    }
+
+    @Override
+    protected void onLookupComplete(ChannelHandlerContext ctx, Future<ClientHello> read) {
+
+        ClientHello hello = read.getNow();
+        Site proof = challenges.answering(hello);
+        Site site = proof == null ? sites.choose(hello) : proof;
+        if (site == null) {
+            ChannelFuture _ = ctx.writeAndFlush(Unpooled.wrappedBuffer(UNRECOGNIZED_NAME));
+            refuse(ctx, hello, OpenSslError.CALLBACK_FAILED);
+            return;
+        }
+        if (proof != null) {
+            ctx.pipeline().addAfter(ctx.name(), null, new AlpnChallenges.HandshakeOnly());
+        }
+        SslHandler handler = site.newHandler(ctx.alloc(), hello, facts);
+        TlsTuning.SmallRecords small = site.tuning().smallRecords();
+        if (small != null) {
+            ctx.pipeline()
+                    .addAfter(
+                            ctx.name(),
+                            null,
+                            new RecordSizes(
+                                    small,
+                                    site.tuning().maxRecordBytes(),
+                                    handler::setWrapDataSize));
+        }
+        // Under TLS no exception tells of a failed write: the close has to.
+        ctx.channel().config().setAutoClose(true);
+        HalfClose.allow(ctx, handler);
+        facts.accepted(handler, hello, site);
+        ctx.pipeline().replace(this, null, handler);
+    }
+
+    private void refuse(ChannelHandlerContext ctx, ClientHello hello, OpenSslError reason) {
+        refused = true;
+        SSLException why = new SSLHandshakeException(reason.name());
+        facts.refused(hello, why);
+
+        ctx.fireUserEventTriggered(new SslHandshakeCompletionEvent(why));
+        ChannelFuture _ = ctx.close();
+    }
+
+    /** Nothing leaves in clear, such as the error page of a timeout. */
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        ReferenceCountUtil.release(message);
+        promise.trySuccess();
+    }
+}

@@ -1,0 +1,116 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.balancer.model.TlsServer.Negotiation;
+import io.netty.handler.ssl.OpenSsl;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
+/**
+ * Settings for the JDK's engine, which stands in where {@code ciphersuites} forbids a suite of TLS
+ * 1.3: BoringSSL has no way to switch one off.
+ *
+ * @param suites of all versions, the preferred first
+ * @param groups empty for the JDK's own choice
+ * @param ownOrder whether a server chooses by its own order of suites
+ */
+record JdkParameters(
+        List<String> versions, List<String> suites, List<String> groups, boolean ownOrder) {
+    static final String TLS_1_3 = "TLSv1.3";
+
+    /** Those that both engines have. */
+    private static final List<String> MODERN =
+            List.of(
+                    "TLS_AES_256_GCM_SHA384",
+                    "TLS_CHACHA20_POLY1305_SHA256",
+                    "TLS_AES_128_GCM_SHA256");
+
+    /** Whether BoringSSL could agree on a suite that is forbidden. */
+    static boolean areNeeded(Negotiation wanted) {
+        return versions(wanted).contains(TLS_1_3) && modern(wanted).size() < MODERN.size();
+    }
+
+    /** For TLS 1.3 alone: a hello tells in time whether BoringSSL can serve the client. */
+    static JdkParameters ofListener(TlsServer settings) {
+        return new JdkParameters(
+                List.of(TLS_1_3),
+                modern(settings.negotiation()),
+                groups(settings.negotiation()),
+                !settings.preferClientCiphers());
+    }
+
+    static JdkParameters ofServer(Negotiation wanted) throws GeneralSecurityException {
+        return new JdkParameters(versions(wanted), suites(wanted), groups(wanted), false);
+    }
+
+    /** What {@code ciphersuites} and {@code ciphers} allow; empty when neither is written. */
+    static List<String> suites(Negotiation wanted) throws GeneralSecurityException {
+        if (wanted.ciphers() == null && wanted.cipherSuites() == null) {
+            return List.of();
+        }
+        List<String> known =
+                List.of(SSLContext.getDefault().getDefaultSSLParameters().getCipherSuites());
+        List<String> names =
+                OpenSsl.isAvailable()
+                        ? NativeContext.cipherNames(TlsParameters.cipherString(wanted.ciphers()))
+                        : TlsParameters.split(wanted.ciphers());
+        Stream<String> older =
+                known.stream()
+                        .filter(suite -> !MODERN.contains(suite))
+                        .filter(
+                                suite ->
+                                        wanted.ciphers() == null
+                                                || names.contains(CipherNames.openSsl(suite)));
+        return Stream.concat(modern(wanted).stream(), older).toList();
+    }
+
+    private static List<String> versions(Negotiation wanted) {
+        return TlsParameters.versions(wanted.minVersion(), wanted.maxVersion());
+    }
+
+    private static List<String> modern(Negotiation wanted) {
+        if (wanted.cipherSuites() == null) {
+            return MODERN;
+        }
+        List<String> allowed =
+                TlsParameters.split(wanted.cipherSuites()).stream()
+                        .filter(MODERN::contains)
+                        .distinct()
+                        .toList();
+        if (allowed.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'ciphersuites %s' leaves none of %s"
+                            .formatted(wanted.cipherSuites(), String.join(":", MODERN)));
+        }
+        return allowed;
+    }
+
+    private static List<String> groups(Negotiation wanted) {
+        List<String> groups =
+                TlsParameters.standardCurves(wanted).stream()
+                        .filter(name -> name.matches("x25519|x448|secp(256|384|521)r1"))
+                        .distinct()
+                        .toList();
+        if (groups.isEmpty() && wanted.curves() != null) {
+            throw new IllegalArgumentException(
+                    "with fewer than three 'ciphersuites' there is none of the curves "
+                            + wanted.curves());
+        }
+        return groups;
+    }
+
+    void applyTo(SSLEngine engine) {
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(versions.toArray(String[]::new));
+        parameters.setCipherSuites(suites.toArray(String[]::new));
+        parameters.setUseCipherSuitesOrder(ownOrder);
+        if (!groups.isEmpty()) {
+            parameters.setNamedGroups(groups.toArray(String[]::new));
+        }
+        engine.setSSLParameters(parameters);
+    }
+}

@@ -1,0 +1,32 @@
+package io.aplomb.balancer.tls;
+
+import io.netty.handler.ssl.SslHandler;
+import io.netty.internal.tcnative.KeyLogCallback;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Hands the secrets that BoringSSL reports to the connections they are of ({@code
+ * tune.ssl.keylog}).
+ */
+final class KeyLog implements KeyLogCallback {
+
+    /** By the address of their engine, until their handshake ends. */
+    private final Map<Long, TlsSessionFacts> handshakes = new ConcurrentHashMap<>();
+
+    void follow(long engine, SslHandler handler, TlsSessionFacts facts) {
+        handshakes.put(engine, facts);
+        handler.handshakeFuture().addListener(_ -> handshakes.remove(engine, facts));
+    }
+
+    /** A line is a label, the client's random and the secret. */
+    @Override
+    public void handle(long engine, byte[] line) {
+        TlsSessionFacts facts = handshakes.get(engine);
+        String[] words = new String(line, StandardCharsets.US_ASCII).split(" ", -1);
+        if (facts != null) {
+            facts.keepSecret(words[0], words[words.length - 1]);
+        }
+    }
+}

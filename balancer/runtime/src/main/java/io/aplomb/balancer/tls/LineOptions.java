@@ -1,0 +1,144 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.balancer.model.TlsServer.ClientVerification;
+import io.aplomb.balancer.model.TlsServer.Negotiation;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What stands in brackets on a line of a {@code crt-list} and overrides the {@code bind} line
+ * (manual 5.1).
+ *
+ * @param values by keyword, empty for a flag
+ */
+record LineOptions(Map<String, String> values) {
+
+    static final LineOptions NONE = new LineOptions(Map.of());
+
+    /** In the order in which {@code show ssl crt-list} prints them. */
+    private static final List<String> KEYWORDS =
+            List.of(
+                    "npn",
+                    "alpn",
+                    "no-alpn",
+                    "verify",
+                    "no-ca-names",
+                    "allow-0rtt",
+                    "ca-file",
+                    "ca-verify-file",
+                    "crl-file",
+                    "ciphers",
+                    "ciphersuites",
+                    "curves",
+                    "ecdhe",
+                    "ssl-min-ver",
+                    "ssl-max-ver");
+
+    LineOptions {
+        values = Map.copyOf(values);
+    }
+
+    /**
+     * @throws IllegalArgumentException for an unknown keyword or value
+     */
+    static LineOptions parse(String text, CertificateSearch search) {
+        Map<String, String> values = new HashMap<>();
+        Iterator<String> words =
+                Arrays.stream(text.replace("\"", "").split("\\s+"))
+                        .filter(word -> !word.isEmpty())
+                        .iterator();
+        while (words.hasNext()) {
+            String keyword = oneOf("ssl keyword", words.next(), KEYWORDS);
+            values.put(
+                    keyword,
+                    switch (keyword) {
+                        case "no-alpn", "no-ca-names", "allow-0rtt" -> "";
+                        case "ca-file", "ca-verify-file", "crl-file" ->
+                                search.trustFile(value(keyword, words));
+                        case "verify" ->
+                                oneOf(
+                                        "verify mode",
+                                        value(keyword, words),
+                                        List.of("none", "optional", "required"));
+                        case "ssl-min-ver", "ssl-max-ver" ->
+                                oneOf(
+                                        "TLS version",
+                                        value(keyword, words),
+                                        List.of(
+                                                "SSLv3", "TLSv1.0", "TLSv1.1", "TLSv1.2",
+                                                "TLSv1.3"));
+                        default -> value(keyword, words);
+                    });
+        }
+        return new LineOptions(values);
+    }
+
+    private static String value(String keyword, Iterator<String> words) {
+        if (!words.hasNext()) {
+            throw new IllegalArgumentException("'" + keyword + "' needs a value");
+        }
+        return words.next();
+    }
+
+    private static String oneOf(String what, String word, List<String> known) {
+        if (!known.contains(word)) {
+            throw new IllegalArgumentException(
+                    "unknown %s %s; there are: %s".formatted(what, word, String.join(", ", known)));
+        }
+        return word;
+    }
+
+    /** The settings for this line's certificate. */
+    TlsServer over(TlsServer bind) {
+        return values.isEmpty() ? bind : bind.with(over(bind.clients()), over(bind.negotiation()));
+    }
+
+    ClientVerification over(ClientVerification bind) {
+        String verify = values.getOrDefault("verify", bind.verify().name());
+        return new ClientVerification(
+                TlsServer.Verify.valueOf(verify.toUpperCase(Locale.ROOT)),
+                or("ca-file", bind.caFile()),
+                or("ca-verify-file", bind.caVerifyFile()),
+                or("crl-file", bind.crlFile()),
+                bind.noCaNames() || values.containsKey("no-ca-names"),
+                bind.ignoredAbove(),
+                bind.ignoredAtLeaf(),
+                bind.maxDepth());
+    }
+
+    private Negotiation over(Negotiation bind) {
+        String alpn = values.get("alpn");
+        String npn = values.get("npn");
+        List<String> inherited = values.containsKey("no-alpn") ? List.of() : bind.alpn();
+        return new Negotiation(
+                or("ciphers", bind.ciphers()),
+                or("ciphersuites", bind.cipherSuites()),
+                or("curves", or("ecdhe", bind.curves())),
+                or("ssl-min-ver", bind.minVersion()),
+                or("ssl-max-ver", bind.maxVersion()),
+                alpn == null ? inherited : List.of(alpn.split(",")),
+                npn == null ? bind.npn() : List.of(npn.split(",")));
+    }
+
+    private @Nullable String or(String keyword, @Nullable String inherited) {
+        return values.getOrDefault(keyword, inherited);
+    }
+
+    /** In brackets after a space; empty when there are none. */
+    String text() {
+        return values.isEmpty()
+                ? ""
+                : KEYWORDS.stream()
+                        .filter(values::containsKey)
+                        .map(keyword -> (keyword + " " + values.get(keyword)).strip())
+                        .collect(Collectors.joining(" ", " [", "]"));
+    }
+}

@@ -1,0 +1,190 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsClient;
+import io.aplomb.balancer.model.TlsServer.ClientVerification;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Decides in a handshake whether the certificate of a client or a server will do. Any thread. */
+final class PeerTrust extends X509ExtendedTrustManager {
+
+    private final Trust trust;
+    private final ClientVerification clients;
+    private final @Nullable String verifyHost;
+    private final int maxDepth;
+
+    /** On which a client's key may lie before TLS 1.3; empty for any. */
+    private final List<String> curves;
+
+    private PeerTrust(
+            Trust trust,
+            ClientVerification clients,
+            @Nullable String verifyHost,
+            int maxDepth,
+            List<String> curves) {
+        this.curves = curves;
+        this.maxDepth = maxDepth;
+        this.trust = trust;
+        this.clients = clients;
+        this.verifyHost = verifyHost;
+    }
+
+    static PeerTrust inClients(Trust trust, ClientVerification clients, List<String> curves) {
+        return new PeerTrust(trust, clients, null, clients.maxDepth(), curves);
+    }
+
+    static TrustManager inServers(TlsClient settings, TlsFiles files)
+            throws GeneralSecurityException {
+        return settings.verify()
+                ? new PeerTrust(
+                        files.trust(settings),
+                        ClientVerification.NONE,
+                        settings.verifyHost(),
+                        settings.maxDepth(),
+                        List.of())
+                : InsecureTrustManagerFactory.INSTANCE.getTrustManagers()[0];
+    }
+
+    /**
+     * What an engine is given as its peer's host. It keeps sessions under it, so one is resumed
+     * only with the server and the name it was verified for. With the slash it is not sent as SNI.
+     */
+    static String sessionKey(String server, @Nullable String serverName) {
+        return "/" + server + "\n" + Objects.requireNonNullElse(serverName, "");
+    }
+
+    /** Whether a client that was let in may have had errors. */
+    boolean isLenient() {
+        return !clients.ignoredAbove().isEmpty() || !clients.ignoredAtLeaf().isEmpty();
+    }
+
+    Verification ofClient(List<X509Certificate> sent) {
+        return verify(sent, ChainVerifier.Purpose.CLIENT);
+    }
+
+    private Verification verify(List<X509Certificate> sent, ChainVerifier.Purpose purpose) {
+        Verification found = ChainVerifier.verify(sent, trust, purpose, Instant.now());
+        // As in OpenSSL, neither the peer's own certificate nor the root counts.
+        if (found.path().size() - 2 <= maxDepth) {
+            return found;
+        }
+        List<Verification.Fault> faults = new ArrayList<>(found.faults());
+        faults.addFirst(new Verification.Fault(VerifyError.CERT_CHAIN_TOO_LONG, maxDepth + 1));
+        return new Verification(found.path(), List.copyOf(faults));
+    }
+
+    @Override
+    public void checkClientTrusted(
+            X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
+            throws CertificateException {
+        Verification found = ofClient(List.of(chain));
+        List<Verification.Fault> seen = new ArrayList<>();
+        for (Verification.Fault fault : found.faults()) {
+            seen.add(fault);
+            if (!clients.ignores(fault.code(), fault.depth())) {
+                throw new RejectedCertificate(
+                                fault.error().name(),
+                                fault.depth() == 0
+                                        ? TlsFailure.CLIENT_CERTIFICATE
+                                        : TlsFailure.CLIENT_CHAIN,
+                                new Verification(found.path(), seen),
+                                engine)
+                        .withAlert();
+            }
+        }
+        if (engine != null && isOnForeignCurve(chain[0]) && !EngineFacts.isTls13(engine)) {
+            throw RejectedCertificate.wrongCurve(found);
+        }
+    }
+
+    /** OpenSSL holds certificates to {@code curves}, BoringSSL only the key exchange. */
+    private boolean isOnForeignCurve(X509Certificate certificate) {
+        return !curves.isEmpty()
+                && certificate.getPublicKey() instanceof ECKey key
+                && !curves.contains("secp" + key.getParams().getOrder().bitLength() + "r1");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        checkClientTrusted(chain, authType);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType)
+            throws CertificateException {
+        checkClientTrusted(chain, authType, (SSLEngine) null);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
+            throws CertificateException {
+        String key = engine.getPeerHost();
+        checkServer(chain, key.substring(key.indexOf('\n') + 1), engine);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
+            throws CertificateException {
+        List<SNIServerName> sent =
+                ((ExtendedSSLSession) ((SSLSocket) socket).getHandshakeSession())
+                        .getRequestedServerNames();
+        checkServer(
+                chain,
+                sent.isEmpty()
+                        ? ""
+                        : new String(sent.getFirst().getEncoded(), StandardCharsets.US_ASCII),
+                null);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType)
+            throws CertificateException {
+        checkServer(chain, "", null);
+    }
+
+    /**
+     * Manual 5.2 "verify": the name that was asked for counts, else {@code verifyhost}, else none.
+     */
+    private void checkServer(X509Certificate[] chain, String serverName, @Nullable SSLEngine engine)
+            throws CertificateException {
+        Verification found = verify(List.of(chain), ChainVerifier.Purpose.SERVER);
+        if (!found.faults().isEmpty()) {
+            throw new RejectedCertificate(
+                            found.faults().getFirst().error().name(),
+                            TlsFailure.HANDSHAKE,
+                            new Verification(found.path(), found.faults().subList(0, 1)),
+                            engine)
+                    .withAlert();
+        }
+        String expected = serverName.isEmpty() ? verifyHost : serverName;
+        if (expected != null && !CertificateNames.covers(chain[0], expected)) {
+            throw new RejectedCertificate(
+                    "the certificate is not for " + expected,
+                    serverName.isEmpty() ? TlsFailure.NOT_VERIFY_HOST : TlsFailure.NOT_SERVER_NAME,
+                    found,
+                    engine);
+        }
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return trust.named().toArray(X509Certificate[]::new);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsTuning;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/**
+ * Manual 3.2 "tune.ssl.maxrecord": a transfer begins with small records, which a client can
+ * decipher from its first packets, and goes on with large ones, which cost less. One for each
+ * connection.
+ */
+final class RecordSizes extends ChannelOutboundHandlerAdapter {
+    /** RFC 8446 section 5.1. */
+    private static final int FULL_RECORD_BYTES = 16_384;
+
+    /** By then the congestion window holds whole records. */
+    private static final int BEGINNING_BYTES = 3 * FULL_RECORD_BYTES;
+
+    private final int smallBytes;
+    private final int largeBytes;
+    private final long idleNs;
+    private final IntConsumer limit;
+    private long sentBytes;
+    private long unflushedBytes;
+    private long sentAtNs;
+
+    /**
+     * @param maxBytes {@code tune.ssl.hard-maxrecord}, 0 for none
+     * @param limit sets the size of the next records
+     */
+    RecordSizes(TlsTuning.SmallRecords small, int maxBytes, IntConsumer limit) {
+        this.largeBytes = maxBytes > 0 ? maxBytes : FULL_RECORD_BYTES;
+        this.smallBytes = Math.min(small.sizeBytes(), largeBytes);
+        this.idleNs = TimeUnit.MILLISECONDS.toNanos(small.idleMs());
+        this.limit = limit;
+        limit.accept(smallBytes);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+        if (message instanceof ByteBuf bytes) {
+            unflushedBytes += bytes.readableBytes();
+        }
+        ChannelFuture _ = ctx.write(message, promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext ctx) {
+        if (unflushedBytes > 0) {
+            long nowNs = ctx.executor().ticker().nanoTime();
+            if (idleNs > 0 && nowNs - sentAtNs >= idleNs) {
+                sentBytes = 0;
+            }
+            limit.accept(sentBytes < BEGINNING_BYTES ? smallBytes : largeBytes);
+            sentBytes += unflushedBytes;
+            unflushedBytes = 0;
+            sentAtNs = nowNs;
+        }
+        ctx.flush();
+    }
+}

@@ -1,0 +1,47 @@
+package io.aplomb.balancer.tls;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/** Writes files that hold keys. */
+public final class SecretFile {
+
+    private SecretFile() {}
+
+    /**
+     * Puts the text in the place of what the file had: whoever reads it, and whatever happens on
+     * the way, finds the one or the other, whole. Only its owner may read it (mode 600). A symbolic
+     * link stays, and the file it leads to is replaced.
+     */
+    public static void write(Path file, String text) throws IOException {
+        Path real = Files.exists(file) ? file.toRealPath() : file.toAbsolutePath();
+        Path folder = real.getParent();
+        Path fresh =
+                Files.createTempFile(
+                        folder,
+                        "." + real.getFileName(),
+                        ".new",
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")));
+        try {
+            try (FileChannel out = FileChannel.open(fresh, Set.of(StandardOpenOption.WRITE))) {
+                ByteBuffer octets = ByteBuffer.wrap(text.getBytes(StandardCharsets.US_ASCII));
+                while (octets.hasRemaining()) {
+                    out.write(octets);
+                }
+                out.force(true);
+            }
+            Files.move(fresh, real, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(fresh);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.balancer.model.TlsTuning;
+import io.aplomb.base.Bytes;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One certificate of a listener with the settings that go with it, ready for handshakes. Any
+ * thread.
+ */
+final class Site {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Site.class);
+
+    private final Plan plan;
+    private final TlsTuning tuning;
+    private final List<String> versions;
+    private final PeerTrust trust;
+    private final @Nullable OcspResponse staple;
+    private final HeldContext context;
+
+    /** Serves TLS 1.3 instead, where {@code ciphersuites} forbids some. */
+    private final @Nullable HeldContext restricted;
+
+    private final @Nullable KeyLog keyLog;
+    private final @Nullable TicketKeys ticketKeys;
+    private volatile List<Bytes> installedKeys = List.of();
+
+    /** All that a site is made of: an equal plan needs no new one. */
+    record Plan(PemBundle identity, TlsServer settings, Trust trust) {
+        Plan withVersionsOf(TlsServer.Negotiation other) {
+            TlsServer.Negotiation own = settings.negotiation();
+            TlsServer.Negotiation mixed =
+                    new TlsServer.Negotiation(
+                            own.ciphers(),
+                            own.cipherSuites(),
+                            own.curves(),
+                            other.minVersion(),
+                            other.maxVersion(),
+                            own.alpn(),
+                            own.npn());
+            return new Plan(identity, settings.with(settings.clients(), mixed), trust);
+        }
+    }
+
+    /**
+     * @param ticketKeys null where no tickets are given out
+     */
+    Site(Plan plan, TlsTuning tuning, @Nullable TicketKeys ticketKeys)
+            throws IOException, GeneralSecurityException {
+        TlsServer.Negotiation negotiation = plan.settings().negotiation();
+        this.plan = plan;
+        this.tuning = tuning;
+        this.ticketKeys = ticketKeys;
+        this.versions = TlsParameters.versions(negotiation.minVersion(), negotiation.maxVersion());
+        this.trust =
+                PeerTrust.inClients(
+                        plan.trust(),
+                        plan.settings().clients(),
+                        TlsParameters.standardCurves(negotiation));
+        this.staple = plan.identity().stapling().response();
+        this.keyLog = tuning.keyLog() ? new KeyLog() : null;
+        this.context = ContextFactory.server(plan, trust, tuning, keyLog);
+        this.restricted =
+                JdkParameters.areNeeded(negotiation)
+                        ? ContextFactory.restrictedServer(plan, trust, tuning)
+                        : null;
+        if (restricted != null && staple != null) {
+            LOG.warn(
+                    "{}: with fewer than three 'ciphersuites' no OCSP response is stapled in TLS 1.3",
+                    certificate().getSubjectX500Principal());
+        }
+    }
+
+    Plan plan() {
+        return plan;
+    }
+
+    PeerTrust trust() {
+        return trust;
+    }
+
+    List<String> versions() {
+        return versions;
+    }
+
+    TlsTuning tuning() {
+        return tuning;
+    }
+
+    int captureBytes() {
+        return tuning.captureBytes();
+    }
+
+    X509Certificate certificate() {
+        return plan.identity().certificates().getFirst();
+    }
+
+    boolean isEcdsa() {
+        return plan.identity().key() instanceof ECKey;
+    }
+
+    /** The same site with a certificate that was generated. */
+    Site showing(PemBundle identity) throws IOException, GeneralSecurityException {
+        return new Site(new Plan(identity, plan.settings(), plan.trust()), tuning, ticketKeys);
+    }
+
+    SslHandler newHandler(ByteBufAllocator allocator, ClientHello hello, TlsSessionFacts facts) {
+        Instant now = Instant.now();
+        if (ticketKeys != null && !ticketKeys.at(now).equals(installedKeys)) {
+            install(ticketKeys, now);
+        }
+        boolean modern = hello.version(versions).equals(JdkParameters.TLS_1_3);
+        SslHandler handler =
+                restricted != null && modern
+                        ? restricted.newHandler(allocator)
+                        : context.newHandler(allocator);
+        handler.setHandshakeTimeoutMillis(0); // 'timeout client' bounds it
+        // In TLS 1.3 tickets stand in for the cache. Their key opens no recorded traffic there,
+        // as each resumption has a key exchange of its own (RFC 8446 section 4.2.9).
+        if (ticketKeys == null || (plan.settings().noTickets() && !modern)) {
+            EngineFacts.withoutTickets(handler.engine());
+        }
+        if (handler.engine() instanceof ReferenceCountedOpenSslEngine engine) {
+            if (staple != null && now.isBefore(staple.nextUpdate())) {
+                engine.setOcspResponse(staple.der().toArray());
+            }
+            if (keyLog != null) {
+                keyLog.follow(engine.sslPointer(), handler, facts);
+            }
+        }
+        return handler;
+    }
+
+    private synchronized void install(TicketKeys source, Instant now) {
+        List<Bytes> keys = source.at(now);
+        context.useTicketKeys(keys);
+        installedKeys = keys;
+    }
+}

@@ -1,0 +1,94 @@
+package io.aplomb.balancer.tls;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.ocsp.CertificateID;
+import org.bouncycastle.cert.ocsp.OCSPException;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaDigestCalculatorProviderBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a certificate has for OCSP stapling (RFC 6066 section 8).
+ *
+ * @param wanted whether there is a {@code FILE.ocsp}; an empty one waits for {@code set ssl
+ *     ocsp-response}
+ * @param issuer of {@code FILE.issuer}, for a certificate whose chain lacks it
+ */
+record Stapling(boolean wanted, @Nullable X509Certificate issuer, @Nullable OcspResponse response) {
+
+    static final Stapling NONE = new Stapling(false, null, null);
+
+    Stapling withResponse(@Nullable OcspResponse other) {
+        return new Stapling(true, issuer, other);
+    }
+
+    Stapling withIssuer(X509Certificate other) {
+        return new Stapling(wanted, other, response);
+    }
+
+    /**
+     * How responses name the first certificate of a chain; null without stapling or without its
+     * issuer.
+     */
+    @Nullable CertificateID id(List<X509Certificate> chain) {
+        if (!wanted || chain.isEmpty()) {
+            return null;
+        }
+        X509Certificate own = chain.getFirst();
+        X509Certificate above =
+                Stream.concat(chain.stream(), Stream.ofNullable(issuer))
+                        .filter(each -> ChainVerifier.isNamedBy(each, own))
+                        .findFirst()
+                        .orElse(null);
+        try {
+            return above == null
+                    ? null
+                    : new CertificateID(
+                            new JcaDigestCalculatorProviderBuilder()
+                                    .build()
+                                    .get(CertificateID.HASH_SHA1),
+                            new JcaX509CertificateHolder(above),
+                            own.getSerialNumber());
+        } catch (OCSPException
+                | OperatorCreationException
+                | CertificateEncodingException impossible) {
+            throw new IllegalStateException("every JDK has SHA-1", impossible);
+        }
+    }
+
+    /** The same as commands write it; empty when there is none. */
+    String key(List<X509Certificate> chain) {
+        CertificateID id = id(chain);
+        try {
+            return id == null ? "" : HexFormat.of().formatHex(id.toASN1Primitive().getEncoded());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    /**
+     * @throws GeneralSecurityException when the response is not known to be about this chain
+     */
+    void check(List<X509Certificate> chain) throws GeneralSecurityException {
+        if (!wanted) {
+            return;
+        }
+        CertificateID id = id(chain);
+        if (id == null) {
+            throw new GeneralSecurityException(
+                    "OCSP needs the issuer's certificate, in the chain or in FILE.issuer");
+        }
+        if (response != null && !response.id().equals(id)) {
+            throw new GeneralSecurityException(
+                    "OCSP single response: Certificate ID does not match certificate and issuer");
+        }
+    }
+}

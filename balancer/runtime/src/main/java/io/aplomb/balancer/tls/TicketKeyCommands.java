@@ -1,0 +1,72 @@
+package io.aplomb.balancer.tls;
+
+import io.aplomb.base.Bytes;
+import java.util.Base64;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** {@code show tls-keys} and {@code set ssl tls-key} (management manual 9.3). Any thread. */
+public final class TicketKeyCommands {
+
+    private final Supplier<LoadedTlsContexts> running;
+
+    TicketKeyCommands(Supplier<LoadedTlsContexts> running) {
+        this.running = running;
+    }
+
+    /** {@code show tls-keys [#ID|FILE|*]}. */
+    public String show(List<String> rest) {
+        List<TicketKeyFile> files = running.get().ticketKeyFiles();
+        boolean all = rest.isEmpty() || rest.getFirst().equals("*");
+        int wanted = all ? -1 : find(files, rest.getFirst());
+        if (!all && wanted < 0) {
+            return "'show tls-keys' unable to locate referenced filename\n";
+        }
+        StringBuilder out = new StringBuilder(rest.isEmpty() ? "# id (file)\n" : "# id secret\n");
+        for (int id = 0; id < files.size(); id++) {
+            TicketKeyFile file = files.get(id);
+            if (rest.isEmpty()) {
+                out.append("%d (%s)\n".formatted(id, file.name()));
+            } else if (all || id == wanted) {
+                out.append("# %d (%s)\n".formatted(id, file.name()));
+                int index = 0;
+                for (Bytes key : file.keys()) {
+                    out.append(
+                            "%d.%d %s\n"
+                                    .formatted(
+                                            id,
+                                            index++,
+                                            Base64.getEncoder().encodeToString(key.toArray())));
+                }
+            }
+        }
+        return out.toString();
+    }
+
+    /** {@code set ssl tls-key #ID|FILE KEY}. */
+    public String set(List<String> rest) {
+        if (rest.size() < 2) {
+            return "'set ssl tls-key' expects a filename and the new TLS key in base64 encoding.\n";
+        }
+        List<TicketKeyFile> files = running.get().ticketKeyFiles();
+        int id = find(files, rest.getFirst());
+        if (id < 0) {
+            return "'set ssl tls-key' unable to locate referenced filename\n";
+        }
+        Bytes key = TicketKeyFile.decode(rest.get(1));
+        if (key == null) {
+            return "'set ssl tls-key' received invalid base64 encoded TLS key.\n";
+        }
+        return files.get(id).rotate(key)
+                ? "TLS ticket key updated!\n"
+                : "'set ssl tls-key' received a key of wrong size.\n";
+    }
+
+    private static int find(List<TicketKeyFile> files, String reference) {
+        return IntStream.range(0, files.size())
+                .filter(id -> reference.equals("#" + id) || reference.equals(files.get(id).name()))
+                .findFirst()
+                .orElse(-1);
+    }
+}

@@ -1,0 +1,283 @@
+package io.aplomb.balancer.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.CRLException;
+import java.security.cert.X509CRL;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.bouncycastle.asn1.x509.TBSCertList;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands {@code show|new|set|commit|abort|del ssl ca-file|crl-file} of the runtime socket
+ * (management manual 9.3), with HAProxy 2.6's answers. Any thread.
+ */
+public final class TrustCommands {
+
+    private final Kind kind;
+    private final Supplier<LoadedTlsContexts> running;
+    private @Nullable Transaction transaction;
+
+    /** Files of authorities, and of what they revoke. */
+    public enum Kind {
+        CA("CA", "CAs"),
+        CRL("CRL", "CRLs");
+
+        private final String name;
+        private final String plural;
+
+        Kind(String name, String plural) {
+            this.name = name;
+            this.plural = plural;
+        }
+
+        private Map<String, PemBundle> in(TlsFiles files) {
+            return this == CA ? files.authorities() : files.revocations();
+        }
+
+        private TlsFiles put(TlsFiles files, String name, @Nullable PemBundle bundle) {
+            return this == CA
+                    ? files.withAuthorities(name, bundle)
+                    : files.withRevocations(name, bundle);
+        }
+
+        private boolean isEmpty(PemBundle bundle) {
+            return (this == CA ? bundle.certificates() : bundle.revocations()).isEmpty();
+        }
+
+        private String word() {
+            return this == CA ? "ca-file" : "crl-file";
+        }
+    }
+
+    /** What was set and not committed; a reload makes it void. */
+    private record Transaction(LoadedTlsContexts contexts, String file, PemBundle bundle) {}
+
+    /**
+     * @param running of the configuration in force
+     */
+    public TrustCommands(Kind kind, Supplier<LoadedTlsContexts> running) {
+        this.kind = kind;
+        this.running = running;
+    }
+
+    private @Nullable Transaction ongoing() {
+        Transaction begun = transaction;
+        return begun != null && begun.contexts == running.get() ? begun : null;
+    }
+
+    /** {@code show ssl ca-file [[*]FILE[:NUMBER]]}. */
+    public synchronized String show(List<String> rest) {
+        Transaction begun = ongoing();
+        Map<String, PemBundle> files = kind.in(running.get().files());
+        if (rest.isEmpty()) {
+            StringBuilder out = new StringBuilder();
+            if (begun != null) {
+                out.append("# transaction\n*").append(line(begun.file, begun.bundle));
+            }
+            out.append("# filename\n");
+            files.forEach((name, bundle) -> out.append(line(name, bundle)));
+            return out.toString();
+        }
+        String[] parts = rest.getFirst().split(":", 2);
+        if (parts.length > 1 && !parts[1].matches("[1-9][0-9]{0,8}")) {
+            return "wrong %s index after colons in '%s'!".formatted(kind.name, rest.getFirst());
+        }
+        int number = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
+        String name = parts[0];
+        if (begun != null && name.equals("*" + begun.file)) {
+            return describe(name, begun.bundle, false, number);
+        }
+        PemBundle bundle = files.get(name);
+        if (bundle == null) {
+            return "Can't display the " + kind.name + " file : Not found!\n";
+        }
+        boolean used = new FileUses(running.get()).ofTrust(name) > 0;
+        return describe(name, bundle, used, number);
+    }
+
+    private String line(String name, PemBundle bundle) {
+        return kind == Kind.CA
+                ? "%s - %d certificate(s)\n".formatted(name, bundle.certificates().size())
+                : name + "\n";
+    }
+
+    private String describe(String name, PemBundle bundle, boolean used, int number) {
+        String details = details(bundle, number);
+        if (details.isEmpty() && (kind == Kind.CA || !kind.isEmpty(bundle))) {
+            return "";
+        }
+        String status = details.isEmpty() ? "Empty" : used ? "Used" : "Unused";
+        return "Filename: %s\nStatus: %s\n%s".formatted(name, status, details);
+    }
+
+    /**
+     * @param number of the only one wanted, 0 for all
+     */
+    private String details(PemBundle bundle, int number) {
+        StringBuilder out = new StringBuilder();
+        int count = 0;
+        for (X509Certificate certificate :
+                kind == Kind.CA ? bundle.certificates() : List.<X509Certificate>of()) {
+            if (++count == number || number == 0) {
+                out.append(" \nCertificate #%d:\n".formatted(count));
+                out.append(CertificateText.of(certificate));
+            }
+        }
+        for (X509CRL list : kind == Kind.CRL ? bundle.revocations() : List.<X509CRL>of()) {
+            if (++count == number || number == 0) {
+                out.append(" \nCertificate Revocation List #%d:\n".formatted(count));
+                out.append(details(list));
+            }
+        }
+        return out.toString();
+    }
+
+    private static String details(X509CRL list) {
+        StringBuilder out = new StringBuilder();
+        out.append("Version ").append(list.getVersion());
+        out.append("\nSignature Algorithm: ")
+                .append(CertificateText.signatureAlgorithm(list.getSigAlgName()));
+        out.append("\nIssuer: ").append(CertificateText.name(list.getIssuerX500Principal()));
+        out.append("\nLast Update: ").append(CertificateText.date(list.getThisUpdate()));
+        if (list.getNextUpdate() != null) {
+            out.append("\nNext Update: ").append(CertificateText.date(list.getNextUpdate()));
+        }
+        TBSCertList.CRLEntry[] revoked = entries(list);
+        out.append(
+                revoked.length == 0 ? "\nNo Revoked Certificates.\n" : "\nRevoked Certificates:\n");
+        for (TBSCertList.CRLEntry entry : revoked) {
+            out.append(
+                    "    Serial Number: %s\n        Revocation Date: %s\n"
+                            .formatted(
+                                    CertificateText.hex(entry.getUserCertificate().getValue()),
+                                    CertificateText.date(entry.getRevocationDate().getDate())));
+        }
+        return out.toString();
+    }
+
+    /** In the order of the file, which the JDK does not keep. */
+    private static TBSCertList.CRLEntry[] entries(X509CRL list) {
+        try {
+            return TBSCertList.getInstance(list.getTBSCertList()).getRevokedCertificates();
+        } catch (CRLException impossible) {
+            throw new IllegalStateException("it was read from this form", impossible);
+        }
+    }
+
+    /**
+     * {@code set ssl ca-file FILE}.
+     *
+     * @param payload in PEM
+     */
+    public synchronized String set(List<String> rest, @Nullable String payload) {
+        if (rest.isEmpty() || payload == null) {
+            return "'set ssl %s expects a filename and %s as a payload\n"
+                    .formatted(kind.word(), kind.plural);
+        }
+        String file = rest.getFirst();
+        String failed = "Can't update " + file + "!\n";
+        Transaction begun = ongoing();
+        if (begun == null && !kind.in(running.get().files()).containsKey(file)) {
+            return "Can't replace a %s file which is not referenced by the configuration!\n%s"
+                    .formatted(kind.name, failed);
+        }
+        if (begun != null && !begun.file.equals(file)) {
+            return "The ongoing transaction is about '%s' but you are trying to set '%s'\n%s"
+                    .formatted(begun.file, file, failed);
+        }
+        try {
+            PemBundle given = PemBundle.parse(payload);
+            if (kind.isEmpty(given)) {
+                return "Invalid payload\n" + failed;
+            }
+            transaction = new Transaction(running.get(), file, given);
+        } catch (GeneralSecurityException damaged) {
+            return "Invalid payload\n" + failed;
+        }
+        return "transaction %s for %s %s!\n"
+                .formatted(begun == null ? "created" : "updated", kind.name, file);
+    }
+
+    /** {@code commit ssl ca-file FILE}. */
+    public synchronized String commit(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'commit ssl ca-file expects a filename\n";
+        }
+        String file = rest.getFirst();
+        Transaction begun = ongoing();
+        String trouble;
+        if (begun == null) {
+            trouble = "No ongoing transaction! !\n";
+        } else if (!begun.file.equals(file)) {
+            trouble =
+                    "The ongoing transaction is about '%s' but you are trying to set '%s'\n"
+                            .formatted(begun.file, file);
+        } else {
+            trouble = running.get().attempt(now -> kind.put(now, file, begun.bundle));
+        }
+        if (trouble != null) {
+            return trouble + "Can't commit " + file + "!\n";
+        }
+        transaction = null;
+        int uses = new FileUses(running.get()).ofTrust(file);
+        return "Committing " + file + ".".repeat(uses) + "\nSuccess!\n";
+    }
+
+    /** {@code abort ssl ca-file FILE}. */
+    public synchronized String abort(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'abort ssl " + kind.word() + "' expects a filename\n";
+        }
+        String file = rest.getFirst();
+        Transaction begun = ongoing();
+        if (begun == null) {
+            return "No ongoing transaction!\n";
+        }
+        if (!begun.file.equals(file)) {
+            return ("The ongoing transaction is about '%s' but you are trying to abort a"
+                            + " transaction for '%s'\n")
+                    .formatted(begun.file, file);
+        }
+        transaction = null;
+        return "Transaction aborted for certificate '" + file + "'!\n";
+    }
+
+    /** {@code new ssl ca-file FILE}: an empty one, to be filled and named in a {@code crt-list}. */
+    public synchronized String create(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'new ssl " + kind.word() + "' expects a filename\n";
+        }
+        String file = rest.getFirst();
+        if (kind.in(running.get().files()).containsKey(file)) {
+            return "%s file '%s' already exists!\n".formatted(kind.name, file);
+        }
+        String trouble = running.get().attempt(now -> kind.put(now, file, PemBundle.EMPTY));
+        return trouble == null ? "New %s file created '%s'!\n".formatted(kind.name, file) : trouble;
+    }
+
+    /** {@code del ssl ca-file FILE}, which nobody may use. */
+    public synchronized String delete(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'del ssl %s' expects a %s file name\n".formatted(kind.word(), kind.name);
+        }
+        String file = rest.getFirst();
+        String it = "%s file '%s'".formatted(kind.name, file);
+        Transaction begun = ongoing();
+        String trouble;
+        if (begun != null && begun.file.equals(file)) {
+            trouble = "ongoing transaction for the " + it;
+        } else if (!kind.in(running.get().files()).containsKey(file)) {
+            trouble = it + " doesn't exist!\n";
+        } else if (new FileUses(running.get()).ofTrust(file) > 0) {
+            trouble = it + " in use, can't be deleted!\n";
+        } else {
+            trouble = running.get().attempt(now -> kind.put(now, file, null));
+        }
+        return trouble == null
+                ? it + " deleted!\n"
+                : "Can't remove the %s file: %s\n".formatted(kind.name, trouble);
+    }
+}

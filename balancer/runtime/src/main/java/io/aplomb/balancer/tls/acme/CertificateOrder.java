@@ -1,0 +1,223 @@
+package io.aplomb.balancer.tls.acme;
+
+import io.aplomb.balancer.expr.pattern.BadPatternException;
+import io.aplomb.balancer.model.AcmeAuthority;
+import io.aplomb.balancer.model.AcmeAuthority.KeyKind;
+import io.aplomb.balancer.model.AcmeCertificate;
+import io.aplomb.balancer.model.HttpClientSettings;
+import io.aplomb.balancer.tls.KeyFile;
+import io.aplomb.balancer.tls.PemText;
+import io.aplomb.balancer.tls.SecretFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import org.shredzone.acme4j.Account;
+import org.shredzone.acme4j.AccountBuilder;
+import org.shredzone.acme4j.Authorization;
+import org.shredzone.acme4j.Order;
+import org.shredzone.acme4j.PollableResource;
+import org.shredzone.acme4j.Problem;
+import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.Status;
+import org.shredzone.acme4j.challenge.Challenge;
+import org.shredzone.acme4j.challenge.Http01Challenge;
+import org.shredzone.acme4j.challenge.TlsAlpn01Challenge;
+import org.shredzone.acme4j.exception.AcmeException;
+
+/** One conversation with an authority, from the account to the certificate. Blocks its thread. */
+final class CertificateOrder {
+
+    /** For each of the authority's steps. */
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    /** An order that waits holds up those of other certificates. */
+    private static final Duration LONGEST_RETRY_AFTER = Duration.ofHours(1);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+    /** acme4j signs the certificate of a challenge with RSA only. */
+    private static final int CHALLENGE_KEY_BITS = 2_048;
+
+    private final AcmeCertificate wanted;
+    private final AcmeAuthority authority;
+    private final Proofs proofs;
+
+    CertificateOrder(AcmeCertificate wanted, Proofs proofs) {
+        this.proofs = proofs;
+        this.wanted = wanted;
+        this.authority = wanted.authority();
+    }
+
+    /**
+     * Returns the certificate, its chain and a new key as the text of a file.
+     *
+     * @throws AcmeException when the authority refuses or cannot be reached
+     */
+    String place()
+            throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
+        HttpClientSettings client = authority.client();
+        Session session = new Session(authority.directory(), new TrustingProvider(client));
+        if (client.resolvers() == null && client.prefersV4() == null) {
+            return place(session);
+        }
+        try (ResolvingTunnel tunnel = new ResolvingTunnel(client)) {
+            session.networkSettings().setProxySelector(tunnel);
+            return place(session);
+        }
+    }
+
+    private String place(Session session)
+            throws AcmeException, IOException, GeneralSecurityException, InterruptedException {
+        Order order = account(session).newOrder().domains(wanted.domains()).create();
+        for (Authorization name : order.getAuthorizations()) {
+            if (name.getStatus() != Status.VALID) {
+                switch (authority.challenge()) {
+                    case HTTP_01 -> proveByHttp(name);
+                    case TLS_ALPN_01 -> proveByTls(name);
+                }
+            }
+        }
+        expect(await(order, Status.READY), Status.READY, order, "the order");
+        KeyPair keys = newKeys(authority.keys());
+        order.execute(keys);
+        expect(await(order, Status.VALID), Status.VALID, order, "the certificate");
+        return PemText.of(order.getCertificate().getCertificateChain(), keys.getPrivate());
+    }
+
+    /**
+     * Asks how far it is, often at first; where the authority says how long to wait, after that
+     * time.
+     *
+     * @return the wanted state, or the one it has when it fails or takes too long
+     */
+    private static Status await(PollableResource step, Status wanted)
+            throws AcmeException, InterruptedException {
+        Instant end = Instant.now().plus(PATIENCE);
+        Duration pause = FIRST_PAUSE;
+        while (true) {
+            Thread.sleep(pause);
+            Instant retryAfter = step.fetch().orElse(null);
+            Instant now = Instant.now();
+            Status found = step.getStatus();
+            if (found == wanted
+                    || found == Status.INVALID
+                    || now.isAfter(end)
+                    || (retryAfter != null && retryAfter.isAfter(now.plus(LONGEST_RETRY_AFTER)))) {
+                return found;
+            }
+            Duration longer = pause.multipliedBy(2);
+            pause =
+                    retryAfter != null && retryAfter.isAfter(now)
+                            ? Duration.between(now, retryAfter)
+                            : longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+        }
+    }
+
+    private static void expect(Status found, Status wanted, Order order, String what)
+            throws AcmeException {
+        if (found != wanted) {
+            throw new AcmeException(
+                    what
+                            + " is "
+                            + found
+                            + order.getError().map(Problem::toString).map(" "::concat).orElse(""));
+        }
+    }
+
+    private Account account(Session session)
+            throws AcmeException, IOException, GeneralSecurityException {
+        AccountBuilder builder =
+                new AccountBuilder().agreeToTermsOfService().useKeyPair(accountKeys());
+        if (authority.contact() != null) {
+            builder.addEmail(authority.contact());
+        }
+        // The authority knows an account by its key and returns the same one each time.
+        return builder.create(session);
+    }
+
+    private KeyPair accountKeys() throws IOException, GeneralSecurityException {
+        Path file = Path.of(authority.accountKey());
+        synchronized (CertificateOrder.class) { // certificates of one section share the file
+            if (!Files.exists(file)) {
+                SecretFile.write(file, PemText.of(newKeys(authority.keys()).getPrivate()));
+            }
+        }
+        return KeyFile.read(file);
+    }
+
+    private static KeyPair newKeys(KeyKind kind) throws GeneralSecurityException {
+        KeyPairGenerator generator;
+        switch (kind) {
+            case KeyKind.Rsa(int bits) -> {
+                generator = KeyPairGenerator.getInstance("RSA");
+                generator.initialize(bits);
+            }
+            case KeyKind.Ecdsa(String curve) -> {
+                generator = KeyPairGenerator.getInstance("EC");
+                generator.initialize(
+                        new ECGenParameterSpec("secp" + curve.substring("P-".length()) + "r1"));
+            }
+        }
+        return generator.generateKeyPair();
+    }
+
+    /** Has the authority find the token under the name's own address (RFC 8555 section 8.3). */
+    private void proveByHttp(Authorization name) throws AcmeException, InterruptedException {
+        String domain = name.getIdentifier().getDomain();
+        Http01Challenge challenge =
+                name.findChallenge(Http01Challenge.class)
+                        .orElseThrow(
+                                () -> new AcmeException("http-01 is not offered for " + domain));
+        String token = challenge.getToken();
+        String thumbprint = challenge.getAuthorization().substring(token.length() + 1);
+        try {
+            proofs.show(token, thumbprint);
+        } catch (BadPatternException impossible) {
+            throw new AcmeException("the map takes no token: " + impossible.reason(), impossible);
+        }
+        validate(name, challenge);
+    }
+
+    /**
+     * Has the authority find a certificate made for it on any TLS listener (RFC 8737 section 3).
+     */
+    private void proveByTls(Authorization name)
+            throws AcmeException, InterruptedException, IOException, GeneralSecurityException {
+        String domain = name.getIdentifier().getDomain();
+        TlsAlpn01Challenge challenge =
+                name.findChallenge(TlsAlpn01Challenge.class)
+                        .orElseThrow(
+                                () ->
+                                        new AcmeException(
+                                                "tls-alpn-01 is not offered for " + domain));
+        KeyPair keys = newKeys(new KeyKind.Rsa(CHALLENGE_KEY_BITS));
+        proofs.show(
+                domain, challenge.createCertificate(keys, name.getIdentifier()), keys.getPrivate());
+        validate(name, challenge);
+    }
+
+    private void validate(Authorization name, Challenge challenge)
+            throws AcmeException, InterruptedException {
+        Status found;
+        try {
+            challenge.trigger();
+            found = await(name, Status.VALID);
+        } finally {
+            proofs.withdraw();
+        }
+        if (found != Status.VALID) {
+            challenge.fetch();
+            throw new AcmeException(
+                    name.getIdentifier().getDomain()
+                            + " is not proved: "
+                            + challenge.getError().map(Problem::toString).orElse("" + found));
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.aplomb.balancer.tls.acme;
+
+import io.aplomb.balancer.model.AcmeCertificate;
+import io.aplomb.balancer.tls.LoadedTlsContexts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the certificates of a configuration valid that authorities give out. Any thread. */
+public final class CertificateRenewals implements AutoCloseable {
+
+    /** Authorities do not like to be asked for hundreds at once. */
+    private static final int MAX_ORDERS = 4;
+
+    private static final String HEAD =
+            "# certificate\tsection\tstate\texpiration date (UTC)\texpires in\t"
+                    + "scheduled date (UTC)\tscheduled in\n";
+
+    private final InstantSource clock;
+    private final Semaphore turns = new Semaphore(MAX_ORDERS);
+    private volatile List<Renewal> renewals = List.of();
+
+    /** Nothing runs before {@link #use}. */
+    public CertificateRenewals(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /**
+     * Begins to ask for what is missing or ends soon. What the former configuration wanted too goes
+     * on undisturbed.
+     *
+     * @param contexts where new ones are put in use
+     */
+    public synchronized void use(List<AcmeCertificate> certificates, LoadedTlsContexts contexts) {
+        List<Renewal> former = new ArrayList<>(renewals);
+        List<Renewal> next = new ArrayList<>();
+        for (AcmeCertificate wanted : certificates) {
+            next.add(takeOrStart(former, wanted, contexts));
+        }
+        renewals = List.copyOf(next);
+        stop(former);
+    }
+
+    private Renewal takeOrStart(
+            List<Renewal> former, AcmeCertificate wanted, LoadedTlsContexts contexts) {
+        for (int i = 0; i < former.size(); i++) {
+            if (former.get(i).follow(wanted, contexts)) {
+                return former.remove(i);
+            }
+        }
+        Renewal renewal = new Renewal(wanted, contexts, clock, turns);
+        renewal.start();
+        return renewal;
+    }
+
+    /** {@code acme status} of the runtime socket, in the form of HAProxy 3.2. */
+    public String status() {
+        Instant now = clock.instant();
+        StringBuilder out = new StringBuilder(HEAD);
+        for (Renewal renewal : renewals) {
+            Renewal.State state = renewal.state();
+            out.append(state.certificate().file()).append('\t');
+            out.append(state.certificate().authority().name()).append('\t');
+            out.append(state.running() ? "Running" : "Scheduled").append('\t');
+            out.append(date(state.expires())).append('\t');
+            out.append(left(now, state.expires())).append('\t');
+            out.append(date(state.due())).append('\t');
+            out.append(left(now, state.due())).append('\n');
+        }
+        return out.toString();
+    }
+
+    private static String date(@Nullable Instant time) {
+        return time == null || time.equals(Instant.EPOCH)
+                ? "-"
+                : time.truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static String left(Instant now, @Nullable Instant time) {
+        Duration left = time == null ? Duration.ZERO : Duration.between(now, time);
+        Duration shown = left.isNegative() ? Duration.ZERO : left;
+        return "%dd %dh%02dm%02ds"
+                .formatted(
+                        shown.toDays(),
+                        shown.toHoursPart(),
+                        shown.toMinutesPart(),
+                        shown.toSecondsPart());
+    }
+
+    /** {@code acme renew FILE}. */
+    public String renew(List<String> rest) {
+        if (rest.isEmpty()) {
+            return "'acme renew' expects a certificate name\n";
+        }
+        for (Renewal renewal : renewals) {
+            if (renewal.state().certificate().file().equals(rest.getFirst())) {
+                renewal.hurry();
+                return "";
+            }
+        }
+        return "Can't find the certificate '" + rest.getFirst() + "' among those with 'acme'!\n";
+    }
+
+    @Override
+    public synchronized void close() {
+        stop(renewals);
+    }
+
+    private static void stop(List<Renewal> unwanted) {
+        // A loop: a reference to the method would load acme4j where no authority is asked.
+        for (Renewal renewal : unwanted) {
+            renewal.stop();
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.aplomb.balancer.tls.acme;
+
+import io.aplomb.balancer.model.AcmeCertificate;
+import io.aplomb.balancer.tls.LoadedTlsContexts;
+import io.aplomb.balancer.tls.LoadedTlsContexts.Validity;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.shredzone.acme4j.exception.AcmeException;
+import org.shredzone.acme4j.exception.AcmeRateLimitedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps one certificate valid, on a thread of its own. */
+final class Renewal {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
+
+    /** The longest wait in one go: a machine that slept, or whose clock was set, is noticed. */
+    private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+
+    private final Proofs proofs;
+    private final InstantSource clock;
+    private final Semaphore turns;
+    private final Thread thread;
+    private volatile AcmeCertificate certificate;
+    private LoadedTlsContexts contexts;
+    private RenewalPlan plan;
+    private boolean running;
+
+    /**
+     * @param turns how many may ask at a time
+     */
+    Renewal(
+            AcmeCertificate certificate,
+            LoadedTlsContexts contexts,
+            InstantSource clock,
+            Semaphore turns) {
+        this.certificate = certificate;
+        this.contexts = contexts;
+        this.clock = clock;
+        this.turns = turns;
+        this.proofs = new Proofs(certificate.authority().tokens(), contexts.challenges());
+        this.plan = firstPlan(contexts);
+        this.thread = Thread.ofVirtual().name("acme " + certificate.file()).unstarted(this::run);
+    }
+
+    /**
+     * What there is to tell.
+     *
+     * @param expires null when there is no certificate yet
+     */
+    record State(
+            AcmeCertificate certificate, boolean running, @Nullable Instant expires, Instant due) {}
+
+    /**
+     * Goes on under another configuration, with its pause or its order under way, if that wants the
+     * same and has the same certificate now.
+     */
+    synchronized boolean follow(AcmeCertificate wanted, LoadedTlsContexts newer) {
+        boolean follows =
+                wanted.file().equals(certificate.file())
+                        && wanted.domains().equals(certificate.domains())
+                        && wanted.authority()
+                                .directory()
+                                .equals(certificate.authority().directory())
+                        && firstPlan(newer).until().equals(plan.until())
+                        && proofs.moveTo(wanted.authority().tokens(), newer.challenges());
+        if (follows) {
+            certificate = wanted;
+            contexts = newer;
+        }
+        return follows;
+    }
+
+    void start() {
+        thread.start();
+    }
+
+    void stop() {
+        thread.interrupt();
+    }
+
+    synchronized State state() {
+        Validity validity = contexts.validity(certificate.file());
+        return new State(
+                certificate, running, validity == null ? null : validity.until(), plan.due());
+    }
+
+    /** Asks now, whatever the plan was. */
+    synchronized void hurry() {
+        plan = plan.hurried();
+        notifyAll();
+    }
+
+    private RenewalPlan firstPlan(LoadedTlsContexts loaded) {
+        return loaded.covers(certificate.file(), certificate.domains())
+                ? planned(loaded)
+                : RenewalPlan.first();
+    }
+
+    private RenewalPlan planned(LoadedTlsContexts loaded) {
+        Validity validity = loaded.validity(certificate.file());
+        return validity == null
+                ? RenewalPlan.first()
+                : RenewalPlan.of(validity.from(), validity.until());
+    }
+
+    private void run() {
+        try {
+            while (true) {
+                awaitDue();
+                turns.acquire();
+                try {
+                    attempt();
+                } finally {
+                    turns.release();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            // The certificate is no longer wanted, or the program ends.
+        }
+    }
+
+    private synchronized void awaitDue() throws InterruptedException {
+        Duration left = Duration.between(clock.instant(), plan.due());
+        while (left.isPositive()) {
+            wait(Math.min(left.toMillis() + 1, LONGEST_WAIT.toMillis()));
+            left = Duration.between(clock.instant(), plan.due());
+        }
+        running = true;
+    }
+
+    private void attempt() throws InterruptedException {
+        String file = certificate.file();
+        try {
+            LOG.info("{}: asking {} for a certificate", file, certificate.authority().name());
+            install(new CertificateOrder(certificate, proofs).place());
+            LOG.info("{}: a new certificate is in use", file);
+        } catch (AcmeException | IOException | GeneralSecurityException | RuntimeException failed) {
+            Instant retryAfter =
+                    failed instanceof AcmeRateLimitedException limited
+                            ? limited.getRetryAfter().orElse(null)
+                            : null;
+            done(failed(retryAfter));
+            LOG.warn(
+                    "{}: no new certificate, the next try is at {}: {}",
+                    file,
+                    state().due(),
+                    reason(failed));
+        }
+    }
+
+    private synchronized void install(String pem) throws IOException, GeneralSecurityException {
+        contexts.renew(certificate.file(), pem);
+        done(planned(contexts).issuedAt(clock.instant()));
+    }
+
+    private static String reason(Throwable failed) {
+        Throwable cause = failed.getCause();
+        String text = String.valueOf(failed.getMessage());
+        return cause == null || text.contains(String.valueOf(cause.getMessage()))
+                ? text
+                : text + ": " + cause;
+    }
+
+    private synchronized RenewalPlan failed(@Nullable Instant retryAfter) {
+        return plan.failed(clock.instant(), retryAfter);
+    }
+
+    private synchronized void done(RenewalPlan next) {
+        plan = next;
+        running = false;
+    }
+}

@@ -1,0 +1,31 @@
+package io.aplomb.balancer.tls.acme;
+
+import io.aplomb.balancer.admin.httpclient.Connector;
+import io.aplomb.balancer.model.HttpClientSettings;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLContext;
+import org.shredzone.acme4j.connector.HttpConnector;
+import org.shredzone.acme4j.connector.NetworkSettings;
+import org.shredzone.acme4j.provider.GenericAcmeProvider;
+
+/** How acme4j connects to a directory: by TLS with whom the configuration trusts. */
+final class TrustingProvider extends GenericAcmeProvider {
+
+    private final SSLContext tls;
+
+    TrustingProvider(HttpClientSettings client) throws IOException, GeneralSecurityException {
+        this.tls = new Connector(client).tls();
+    }
+
+    @Override
+    protected HttpConnector createHttpConnector(NetworkSettings settings) {
+        return new HttpConnector(settings) {
+            @Override
+            public HttpClient.Builder createClientBuilder() {
+                return super.createClientBuilder().sslContext(tls);
+            }
+        };
+    }
+}

@@ -1,0 +1,137 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketAddress;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects for those who block on a virtual thread where the JDK's own sockets cannot: to unix
+ * sockets, abstract names included, and from a server's source, interface or namespace. One event
+ * loop, started with the first connection. Any thread.
+ */
+public final class BlockingDialer implements AutoCloseable {
+
+    private final Transport transport = Transport.best();
+    private @Nullable EventLoopGroup group;
+    private boolean closed;
+
+    /**
+     * Connects.
+     *
+     * @throws SocketTimeoutException when it takes longer
+     * @throws IOException when it fails, in the system's words
+     */
+    public BlockingStream connect(EndpointSpec endpoint, long timeoutMs) throws IOException {
+        BlockingStream stream = new BlockingStream();
+        Bootstrap bootstrap =
+                new Bootstrap()
+                        .group(group())
+                        .option(ChannelOption.AUTO_READ, false)
+                        .handler(stream.handler());
+        SocketAddress address = Addresses.socketAddress(endpoint, transport);
+        ChannelFuture connecting;
+        if (address instanceof AbstractAddress name) {
+            Channel connected = name.connected();
+            connecting = bootstrap.channelFactory(() -> connected).register();
+        } else {
+            connecting = bootstrap.channelFactory(transport::connectingUnix).connect(address);
+        }
+        return await(connecting, stream, timeoutMs);
+    }
+
+    /**
+     * The same by TCP.
+     *
+     * @param reset whether its close is a reset
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the task's future and the one in it are awaited
+    public BlockingStream connect(Outbound outbound, boolean reset, long timeoutMs)
+            throws IOException {
+        BlockingStream stream = new BlockingStream();
+        EventLoop loop = group().next();
+        Consumer<Channel> configure =
+                channel -> {
+                    channel.config().setAutoRead(false);
+                    if (reset) {
+                        Connections.resetOnClose(channel);
+                    }
+                };
+        Future<ChannelFuture> begun =
+                loop.submit(
+                        () -> {
+                            ChannelFuture connecting = outbound.connect(transport, loop, configure);
+                            connecting.channel().pipeline().addLast(stream.handler());
+                            return connecting;
+                        });
+        if (!begun.awaitUninterruptibly().isSuccess()) {
+            throw new IOException(Connections.causeOf(begun).getMessage(), begun.cause());
+        }
+        return await(begun.getNow(), stream, timeoutMs);
+    }
+
+    private static BlockingStream await(
+            ChannelFuture connecting, BlockingStream stream, long timeoutMs) throws IOException {
+        try {
+            if (!connecting.await(timeoutMs)) {
+                ChannelFuture _ = connecting.channel().close();
+                throw new SocketTimeoutException("connect timed out");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            ChannelFuture _ = connecting.channel().close();
+            throw new InterruptedIOException("interrupted while connecting");
+        }
+        if (!connecting.isSuccess()) {
+            ChannelFuture _ = connecting.channel().close();
+            throw failure(Connections.causeOf(connecting));
+        }
+        stream.over(connecting.channel());
+        return stream;
+    }
+
+    /** Netty says {@code connect(..) failed with error(-111): Connection refused: path}. */
+    private static IOException failure(Throwable cause) {
+        String words = Addresses.systemWords(String.valueOf(cause.getMessage()));
+        int path = words.indexOf(": ");
+        return new IOException(path < 0 ? words : words.substring(0, path), cause);
+    }
+
+    private synchronized EventLoopGroup group() throws IOException {
+        if (closed) {
+            throw new IOException("closed");
+        }
+        EventLoopGroup running = group;
+        if (running == null) {
+            running =
+                    new MultiThreadIoEventLoopGroup(
+                            1,
+                            new DefaultThreadFactory("blocking-dialer", true),
+                            transport.ioHandlers(0));
+            group = running;
+        }
+        return running;
+    }
+
+    /** Closes every connection; returns at once. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (group != null) {
+            Future<?> _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * TCP sockets that one process binds for another, which lacks the right. They do not listen yet, so
+ * they take no client from those that do.
+ */
+public final class BoundSockets {
+
+    private BoundSockets() {}
+
+    /** Whether a line is for such sockets: TCP, at a port that it names. */
+    public static boolean suits(Bind bind) {
+        return switch (bind.endpoint()) {
+            case EndpointSpec.Inet(var _, int port) -> port != 0;
+            case EndpointSpec.Host(var _, int port) -> port != 0;
+            case EndpointSpec.Unix _, EndpointSpec.AbstractUnix _, EndpointSpec.Descriptor _ ->
+                    false;
+        };
+    }
+
+    /** One word by which both processes know a line's address and the options of its sockets. */
+    public static String name(Bind bind) {
+        byte[] key = ListenKey.of(bind).toString().getBytes(StandardCharsets.UTF_8);
+        return UUID.nameUUIDFromBytes(key).toString();
+    }
+
+    /**
+     * The descriptors of as many sockets as a process with so many event loops would open. On a
+     * platform thread.
+     */
+    public static List<Integer> bind(Bind bind, int loops) throws BindFailure {
+        List<Integer> bound = new ArrayList<>();
+        try {
+            if (!Epoll.isAvailable()) {
+                throw new IOException("passing sockets needs epoll");
+            }
+            SocketAddress address = Addresses.socketAddress(bind.endpoint(), Transport.EPOLL);
+            while (bound.size() < Listeners.shards(bind, loops)) {
+                ServerChannel channel =
+                        Listeners.unbound(bind, Addresses.isV6(address), Transport.EPOLL);
+                Socket socket = (Socket) ((UnixChannel) channel).fd();
+                bound.add(socket.intValue());
+                socket.bind(address);
+            }
+            return bound;
+        } catch (IOException refused) {
+            SocketTransfer.closeAll(bound);
+            throw Listeners.failure(bind, refused);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.Namespaces;
+import io.netty.channel.ChannelException;
+import io.netty.channel.unix.DomainSocketAddress;
+import io.netty.channel.unix.Socket;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Listening sockets of a former process, or those that root has bound for a reload, until bind
+ * lines take them. For one thread at a time.
+ */
+public final class InheritedSockets implements AutoCloseable {
+
+    // Linux: <asm-generic/socket.h>, <netinet/in.h>, <net/if.h>.
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_BINDTODEVICE = 25;
+    private static final int SO_NETNS_COOKIE = 71;
+    private static final int IPPROTO_IPV6 = 41;
+    private static final int IPV6_V6ONLY = 26;
+    private static final int INTERFACE_NAME_BYTES = 16;
+
+    private final Map<Name, List<Integer>> byName = new HashMap<>();
+
+    private final Map<String, List<Integer>> byLine = new HashMap<>();
+
+    /** What cannot be changed once a socket is bound. */
+    private record Name(SocketAddress address, String device, boolean v6Only, long network) {
+        static Name ofUnix(String path) {
+            return new Name(new DomainSocketAddress(path), "", false, 0);
+        }
+    }
+
+    private InheritedSockets() {}
+
+    InheritedSockets(List<Integer> descriptors) throws IOException {
+        long ownNetwork = network(null);
+        List<Integer> useless = new ArrayList<>();
+        for (int descriptor : descriptors) {
+            if (Descriptors.isListening(descriptor)
+                    && (Descriptors.family(descriptor) != Descriptors.Family.UNIX
+                            || networkOf(descriptor) == ownNetwork)) {
+                byName.computeIfAbsent(nameOf(descriptor), _ -> new ArrayList<>()).add(descriptor);
+            } else {
+                useless.add(descriptor);
+            }
+        }
+        SocketTransfer.closeAll(useless);
+    }
+
+    /** For a process without a predecessor. */
+    public static InheritedSockets none() {
+        return new InheritedSockets();
+    }
+
+    /** Of {@link BoundSockets}, by the names of their lines. */
+    public static InheritedSockets bound(Map<String, List<Integer>> descriptors) {
+        InheritedSockets sockets = new InheritedSockets();
+        sockets.byLine.putAll(descriptors);
+        return sockets;
+    }
+
+    /** Of a namespace of {@code ip netns}, or with null of this process. */
+    private static long network(@Nullable String namespace) throws IOException {
+        Socket probe =
+                namespace == null
+                        ? Socket.newSocketDomain()
+                        : Namespaces.inNetwork(namespace, Socket::newSocketDomain);
+        try {
+            return networkOf(probe.intValue());
+        } finally {
+            probe.close();
+        }
+    }
+
+    /** Tells namespaces apart, which may have the same addresses; 0 before Linux 5.14. */
+    private static long networkOf(int descriptor) {
+        ByteBuffer cookie = ByteBuffer.allocateDirect(Long.BYTES);
+        try {
+            new Socket(descriptor).getRawOpt(SOL_SOCKET, SO_NETNS_COOKIE, cookie);
+            return cookie.getLong(0);
+        } catch (IOException | ChannelException unknown) {
+            return 0;
+        }
+    }
+
+    private static Name nameOf(int descriptor) throws IOException {
+        Descriptors.Family family = Descriptors.family(descriptor);
+        if (family == Descriptors.Family.UNIX) {
+            // Both programs bind beside the path, then rename.
+            return Name.ofUnix(
+                    Descriptors.unixName(descriptor).replaceFirst("\\.[0-9]+\\.tmp$", ""));
+        }
+        Socket socket = new Socket(descriptor);
+        return new Name(
+                socket.localAddress(),
+                device(descriptor),
+                family == Descriptors.Family.INET6
+                        && socket.getIntOpt(IPPROTO_IPV6, IPV6_V6ONLY) != 0,
+                networkOf(descriptor));
+    }
+
+    /** The interface that a socket is bound to, empty for none. */
+    static String device(int descriptor) throws IOException {
+        ByteBuffer name = ByteBuffer.allocateDirect(INTERFACE_NAME_BYTES);
+        new Socket(descriptor).getRawOpt(SOL_SOCKET, SO_BINDTODEVICE, name);
+        return StandardCharsets.UTF_8.decode(name.clear()).toString().replace("\0", "");
+    }
+
+    /** Those that listen where a line says; they are the caller's from now on. */
+    List<Integer> take(Bind bind, Transport transport) throws IOException {
+        if (!byLine.isEmpty()) {
+            return Objects.requireNonNullElse(byLine.remove(BoundSockets.name(bind)), List.of());
+        }
+        if (byName.isEmpty()) {
+            return List.of();
+        }
+        long network = network(bind.options().namespace());
+        if (network == 0 && bind.options().namespace() != null) {
+            return List.of();
+        }
+        Name name =
+                switch (bind.endpoint()) {
+                    case EndpointSpec.Unix(String path) -> Name.ofUnix(path);
+                    case EndpointSpec.AbstractUnix(String text) -> Name.ofUnix("\0" + text);
+                    case EndpointSpec.Descriptor _ -> null;
+                    case EndpointSpec.Inet _, EndpointSpec.Host _ -> {
+                        SocketAddress address = Addresses.socketAddress(bind.endpoint(), transport);
+                        yield new Name(
+                                address,
+                                Objects.requireNonNullElse(bind.networkInterface(), ""),
+                                Addresses.isV6(address) && bind.v6Only(),
+                                network);
+                    }
+                };
+        return Objects.requireNonNullElse(byName.remove(name), List.of());
+    }
+
+    /** Closes those that no line took. */
+    @Override
+    public void close() {
+        byName.values().forEach(SocketTransfer::closeAll);
+        byName.clear();
+        byLine.values().forEach(SocketTransfer::closeAll);
+        byLine.clear();
+    }
+}

@@ -1,0 +1,98 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.expr.facts.TcpFacts;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.epoll.EpollTcpInfo;
+import io.netty.channel.unix.RawUnixChannelOption;
+import java.nio.ByteOrder;
+import org.jspecify.annotations.Nullable;
+
+/** What the kernel tells of a TCP connection at one moment: TCP_INFO of tcp(7). */
+public final class KernelFigures implements TcpFacts {
+
+    /** Where {@code tcpi_bytes_acked} stands (Linux 4.1), which Netty's class lacks. */
+    private static final int BYTES_ACKED_AT = 120;
+
+    private static final int IPPROTO_TCP = 6;
+    private static final RawUnixChannelOption TCP_INFO =
+            new RawUnixChannelOption("TCP_INFO", IPPROTO_TCP, 11, BYTES_ACKED_AT + Long.BYTES);
+
+    private final EpollTcpInfo info;
+
+    private KernelFigures(EpollTcpInfo info) {
+        this.info = info;
+    }
+
+    /** The figures now; null when it is no TCP connection, or is closed. */
+    public static @Nullable TcpFacts of(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel socket) || !socket.isOpen()) {
+            return null;
+        }
+        try {
+            return new KernelFigures(socket.tcpInfo());
+        } catch (ChannelException gone) {
+            return null;
+        }
+    }
+
+    /**
+     * Bytes that the server of a connection made here has acknowledged, the SYN being one; 0 when
+     * that is unknown.
+     */
+    public static long acknowledgedBytes(Channel channel) {
+        if (!(channel instanceof EpollSocketChannel) || !channel.isOpen()) {
+            return 0;
+        }
+        try {
+            return channel.config()
+                    .getOption(TCP_INFO)
+                    .clear()
+                    .order(ByteOrder.nativeOrder())
+                    .getLong(BYTES_ACKED_AT);
+        } catch (ChannelException gone) {
+            return 0;
+        }
+    }
+
+    @Override
+    public long rttUs() {
+        return info.rtt();
+    }
+
+    @Override
+    public long rttVarianceUs() {
+        return info.rttvar();
+    }
+
+    @Override
+    public long unacknowledged() {
+        return info.unacked();
+    }
+
+    @Override
+    public long selectivelyAcknowledged() {
+        return info.sacked();
+    }
+
+    @Override
+    public long lost() {
+        return info.lost();
+    }
+
+    @Override
+    public long retransmissions() {
+        return info.retrans();
+    }
+
+    @Override
+    public long forwardAcknowledged() {
+        return info.fackets();
+    }
+
+    @Override
+    public long reordering() {
+        return info.reordering();
+    }
+}

@@ -1,0 +1,243 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.linux.AbstractSockets;
+import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.SystemCallException;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.EpollServerDomainSocketChannel;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.unix.UnixChannelOption;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * Opens what bind lines ask for. Called from control threads; opening waits for the kernel only.
+ */
+public final class Listeners {
+
+    private static final int DEFAULT_BACKLOG = 4096;
+
+    /** Above standard input, output and error. */
+    private static final int LOWEST_COPY = 3;
+
+    private final Transport transport;
+    private final List<Loop> loops;
+
+    Listeners(Transport transport, List<Loop> loops) {
+        this.transport = transport;
+        this.loops = loops;
+    }
+
+    /**
+     * Listens on a bind line without accepting yet.
+     *
+     * @throws BindFailure when the kernel refuses; nothing stays open then
+     */
+    public Listener open(Bind bind, Admission admission, InheritedSockets inherited)
+            throws BindFailure {
+        Listener listener = new Listener(admission, loops, backlog(bind));
+        // A port that the kernel chose would be another one after a pause.
+        if (BoundSockets.suits(bind) && transport == Transport.EPOLL) {
+            listener.ownPort();
+        }
+        try {
+            List<Integer> former =
+                    bind.options().namespace() == null
+                            ? inherited.take(bind, transport)
+                            : onLoop(() -> inherited.take(bind, transport));
+            if (!former.isEmpty()) {
+                takeOver(listener, bind, former);
+                return listener;
+            }
+            switch (bind.endpoint()) {
+                case EndpointSpec.Inet _, EndpointSpec.Host _ -> openInet(listener, bind);
+                case EndpointSpec.Unix(String path) -> openUnix(listener, bind, path);
+                case EndpointSpec.AbstractUnix(String name) ->
+                        accept(listener, AbstractSockets.listen(name, backlog(bind)));
+                case EndpointSpec.Descriptor(int number) -> openInherited(listener, bind, number);
+            }
+            return listener;
+        } catch (IOException failure) {
+            listener.close();
+            throw failure(bind, failure);
+        }
+    }
+
+    /** A refusal of the system, for the one who wrote the bind line. */
+    public static BindFailure failure(Bind bind, IOException refused) {
+        String words =
+                switch (refused) {
+                    case SystemCallException call -> call.reason();
+                    case AccessDeniedException denied -> "permission denied: " + denied.getFile();
+                    case NoSuchFileException missing -> "no such file: " + missing.getFile();
+                    default -> Addresses.systemWords(String.valueOf(refused.getMessage()));
+                };
+        return new BindFailure(bind.position(), bind.endpoint().text(), words);
+    }
+
+    /** Accepts from the sockets of a former process: from all, as each has a queue of its own. */
+    private void takeOver(Listener listener, Bind bind, List<Integer> former) throws IOException {
+        if (bind.endpoint() instanceof EndpointSpec.Unix(String path)) {
+            // The path gets a new socket, with the owner and mode that this line says.
+            openUnix(listener, bind, path);
+        }
+        for (int i = 0; i < former.size(); i++) {
+            Loop home = loops.get(i % loops.size());
+            Descriptors.listen(former.get(i), backlog(bind));
+            accept(
+                    listener,
+                    former.get(i),
+                    home,
+                    former.size() == loops.size() ? List.of(home) : loops);
+        }
+    }
+
+    private void openInet(Listener listener, Bind bind) throws IOException {
+        SocketAddress wanted = Addresses.socketAddress(bind.endpoint(), transport);
+        int sockets = transport == Transport.EPOLL ? shards(bind, loops.size()) : 1;
+        for (int i = 0; i < sockets; i++) {
+            ServerChannel channel = newInet(bind, Addresses.isV6(wanted));
+            Loop loop = loops.get(i);
+            List<Loop> targets =
+                    loops.stream().filter(each -> each.index() % sockets == loop.index()).toList();
+            Acceptor acceptor = start(listener, channel, loop, targets);
+            bindTo(channel, wanted);
+            listener.add(acceptor);
+            if (wanted instanceof InetSocketAddress inet && inet.getPort() == 0) {
+                wanted = channel.localAddress();
+            }
+        }
+    }
+
+    private ServerChannel newInet(Bind bind, boolean v6) throws IOException {
+        return onLoop(() -> unbound(bind, v6, transport));
+    }
+
+    /** With the options of its line. On a platform thread. */
+    static ServerChannel unbound(Bind bind, boolean v6, Transport transport) throws IOException {
+        return TcpSockets.open(
+                bind.options().namespace(),
+                () -> transport.listeningInet(v6),
+                channel -> setInetOptions(channel, bind, v6));
+    }
+
+    /** The caller's thread may be a virtual one, which can enter no namespace. */
+    private <T> T onLoop(Callable<T> opening) throws IOException {
+        Future<T> opened = loops.getFirst().executor().submit(opening).awaitUninterruptibly();
+        if (!opened.isSuccess()) {
+            throw new IOException(Connections.causeOf(opened).getMessage(), opened.cause());
+        }
+        return opened.getNow();
+    }
+
+    private static void setInetOptions(ServerChannel channel, Bind bind, boolean v6) {
+        channel.config().setOption(ChannelOption.SO_REUSEADDR, true);
+        channel.config().setOption(UnixChannelOption.SO_REUSEPORT, !bind.options().exclusive());
+        channel.config().setOption(ChannelOption.SO_BACKLOG, backlog(bind));
+        if (bind.fastOpen()) {
+            channel.config().setOption(TcpSockets.TCP_FASTOPEN, backlog(bind));
+        }
+        TcpSockets.listening(channel, bind, v6);
+    }
+
+    private void openUnix(Listener listener, Bind bind, String path) throws IOException {
+        UnixSocketFile file = new UnixSocketFile(path);
+        listener.file(file);
+        if (transport == Transport.EPOLL) {
+            listenOn(listener, bind, file.bind(bind.access()));
+            return;
+        }
+        // The JDK binds and listens in one step.
+        ServerChannel channel = transport.listeningUnix();
+        channel.config().setOption(ChannelOption.SO_BACKLOG, backlog(bind));
+        Acceptor acceptor = start(listener, channel, loops.getFirst(), loops);
+        EndpointSpec beside = new EndpointSpec.Unix(file.boundPath());
+        bindTo(channel, Addresses.socketAddress(beside, transport));
+        listener.add(acceptor);
+        file.setAccess(bind.access());
+    }
+
+    /**
+     * Accepts on a copy of an inherited descriptor: the number itself stays open, so that a reload
+     * finds it again. Its socket must be bound and may already listen (manual 4.2 "bind").
+     */
+    private void openInherited(Listener listener, Bind bind, int number) throws IOException {
+        listenOn(listener, bind, Descriptors.dupCloseOnExec(number, LOWEST_COPY));
+    }
+
+    /** Takes a bound socket over, also when it fails. */
+    private void listenOn(Listener listener, Bind bind, int descriptor) throws IOException {
+        try {
+            if (!Descriptors.isListening(descriptor)) {
+                Descriptors.listen(descriptor, backlog(bind));
+            }
+            Descriptors.makeNonBlocking(descriptor);
+        } catch (SystemCallException refused) {
+            Descriptors.close(descriptor);
+            throw refused;
+        }
+        accept(listener, descriptor);
+    }
+
+    /** Accepts from a listening socket that Netty did not open, and closes it in the end. */
+    private void accept(Listener listener, int descriptor) throws IOException {
+        accept(listener, descriptor, loops.getFirst(), loops);
+    }
+
+    private void accept(Listener listener, int descriptor, Loop home, List<Loop> targets)
+            throws IOException {
+        if (transport != Transport.EPOLL) {
+            Descriptors.close(descriptor);
+            throw new IOException("a socket opened elsewhere needs epoll");
+        }
+        ServerChannel channel =
+                Descriptors.family(descriptor) == Descriptors.Family.UNIX
+                        ? new EpollServerDomainSocketChannel(descriptor)
+                        : new EpollServerSocketChannel(descriptor);
+        listener.add(start(listener, channel, home, targets));
+    }
+
+    private static Acceptor start(
+            Listener listener, ServerChannel channel, Loop loop, List<Loop> targets)
+            throws IOException {
+        Acceptor acceptor = new Acceptor(listener, channel, loop, targets);
+        channel.pipeline().addLast(acceptor);
+        EventLoop executor = loop.executor();
+        await(executor.register(channel), channel);
+        return acceptor;
+    }
+
+    private static void bindTo(ServerChannel channel, SocketAddress address) throws IOException {
+        await(channel.bind(address), channel);
+    }
+
+    private static void await(ChannelFuture future, ServerChannel channel) throws IOException {
+        future.awaitUninterruptibly();
+        Throwable cause = future.cause();
+        if (cause != null) {
+            ChannelFuture _ = channel.close().awaitUninterruptibly();
+            throw new IOException(cause.getMessage(), cause);
+        }
+    }
+
+    /** How many sockets a line has with epoll. */
+    static int shards(Bind bind, int loops) {
+        int asked = bind.options().exclusive() ? 1 : bind.options().shards();
+        return asked == 0 ? loops : Math.min(asked, loops);
+    }
+
+    private static int backlog(Bind bind) {
+        return bind.backlog() > 0 ? bind.backlog() : DEFAULT_BACKLOG;
+    }
+}

@@ -1,0 +1,153 @@
+package io.aplomb.balancer.transport;
+
+import io.netty.channel.IoHandle;
+import io.netty.channel.IoHandler;
+import io.netty.channel.IoHandlerContext;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.IoRegistration;
+import io.netty.util.concurrent.ThreadAwareExecutor;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Makes the handlers of events of loops, each with a clock and a queue of flushes that follow its
+ * rounds: wait, deal with all events, run tasks.
+ */
+final class LoopRounds implements IoHandlerFactory {
+
+    private final IoHandlerFactory handlers;
+    private final Pipes pipes;
+    private final SocketBudget sockets;
+    private final Map<ThreadAwareExecutor, Round> byLoop = new ConcurrentHashMap<>();
+
+    /** What one loop has for each of its rounds. */
+    record Round(
+            LoopClock clock,
+            FlushQueue flushes,
+            Deque<Runnable> last,
+            Registrations registrations,
+            Pipes.Pool pipes,
+            RunQueue queue,
+            SocketBudget sockets) {
+
+        private void end() {
+            flushes.sendAll();
+            for (Runnable task = last.poll(); task != null; task = last.poll()) {
+                try {
+                    task.run();
+                } catch (RuntimeException | Error bug) { // it must not end the loop
+                    Faults.report(bug);
+                }
+            }
+        }
+    }
+
+    LoopRounds(IoHandlerFactory handlers, Pipes pipes, SocketBudget sockets) {
+        this.sockets = sockets;
+        this.pipes = pipes;
+        this.handlers = handlers;
+    }
+
+    @Override
+    public IoHandler newHandler(ThreadAwareExecutor loop) {
+        Round round = byLoop.computeIfAbsent(loop, _ -> newRound());
+        return new Following(handlers.newHandler(loop), round);
+    }
+
+    private Round newRound() {
+        FlushQueue flushes = new FlushQueue();
+        RunQueue queue = new RunQueue(flushes::sendAll, System::nanoTime);
+        return new Round(
+                new LoopClock(),
+                flushes,
+                new ArrayDeque<>(),
+                new Registrations(queue, sockets),
+                pipes.new Pool(),
+                queue,
+                sockets);
+    }
+
+    @Override
+    public boolean isChangingThreadSupported() {
+        return handlers.isChangingThreadSupported();
+    }
+
+    Round of(ThreadAwareExecutor loop) {
+        Round round = byLoop.get(loop);
+        if (round == null) {
+            throw new IllegalArgumentException("not a loop of this group");
+        }
+        return round;
+    }
+
+    /** {@code busy-polling}: has the kernel asked for events without waiting for any. */
+    private enum Busy implements IoHandlerContext {
+        INSTANCE;
+
+        @Override
+        public boolean canBlock() {
+            return false;
+        }
+
+        @Override
+        public long delayNanos(long nowNs) {
+            return 0;
+        }
+
+        @Override
+        public long deadlineNanos() {
+            return 0;
+        }
+    }
+
+    /** A handler of events with its round. */
+    private record Following(IoHandler events, Round round) implements IoHandler {
+
+        @Override
+        public int run(IoHandlerContext context) {
+            // What tasks wrote since the last round must not wait for the next event.
+            round.end();
+            round.registrations.commit();
+            round.clock.beginRound();
+            SpareBuffers.current().beginRound();
+            int handled = events.run(round.queue.pollsBusily() ? Busy.INSTANCE : context);
+            round.queue.run();
+            round.end();
+            return handled;
+        }
+
+        @Override
+        public void initialize() {
+            events.initialize();
+        }
+
+        @Override
+        public void prepareToDestroy() {
+            round.flushes.sendAll();
+            events.prepareToDestroy();
+        }
+
+        @Override
+        public void destroy() {
+            events.destroy();
+            round.pipes.close();
+        }
+
+        @Override
+        public IoRegistration register(IoHandle handle) throws Exception {
+            return round.registrations.register(events, handle);
+        }
+
+        @Override
+        public void wakeup() {
+            events.wakeup();
+        }
+
+        @Override
+        public boolean isCompatible(Class<? extends IoHandle> type) {
+            return events.isCompatible(type);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.KernelTuning;
+import io.aplomb.balancer.model.LoopTuning;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The event loops of an engine and what they listen with. */
+public final class Loops {
+
+    private static final long STOP_PATIENCE_MS = 2_000;
+
+    /**
+     * java.util.regex recurses for each repetition of a group, so for each octet of a head in
+     * {@code (a|b)*}. Only what is used takes memory.
+     */
+    private static final long STACK_BYTES = 32L << 20;
+
+    static {
+        // Netty names channels after a network card, which takes long to find and warns where there
+        // is none; nothing here uses these names.
+        if (System.getProperty("io.netty.machineId") == null) {
+            System.setProperty("io.netty.machineId", "00:00:00:00:00:00:00:01");
+        }
+    }
+
+    private final IoEventLoopGroup group;
+    private final ByteBufAllocator allocator;
+    private final List<Loop> all = new ArrayList<>();
+    private final Listeners listeners;
+    private final Pipes pipes = new Pipes();
+    private final SocketBudget sockets = new SocketBudget();
+    private final CpuMap cpuMap = new CpuMap();
+
+    private Loops(Transport transport, int count, int maxEvents) {
+        DefaultThreadFactory threads =
+                new DefaultThreadFactory("loop", true) {
+                    @Override
+                    protected Thread newThread(Runnable work, String name) {
+                        return new FastThreadLocalThread(threadGroup, work, name, STACK_BYTES);
+                    }
+                };
+        LoopRounds rounds = new LoopRounds(transport.ioHandlers(maxEvents), pipes, sockets);
+        group = new MultiThreadIoEventLoopGroup(count, threads, rounds);
+        allocator = new PooledByteBufAllocator(true);
+        for (int i = 0; i < count; i++) {
+            IoEventLoop executor = group.next();
+            all.add(new Loop(i, executor, allocator, rounds.of(executor)));
+        }
+        listeners = new Listeners(transport, all);
+    }
+
+    /**
+     * Starts loops.
+     *
+     * @param count 0 for one per processor
+     */
+    public static Loops start(Transport transport, int count) {
+        return start(transport, count, 0);
+    }
+
+    /** The same with {@code tune.maxpollevents}, 0 for no limit. */
+    public static Loops start(Transport transport, int count, int maxEvents) {
+        return new Loops(
+                transport,
+                count > 0 ? count : Runtime.getRuntime().availableProcessors(),
+                maxEvents);
+    }
+
+    public List<Loop> all() {
+        return List.copyOf(all);
+    }
+
+    /** Takes up what a configuration says of pipes and processors. From any thread but a loop's. */
+    public void configure(KernelTuning tuning, int maxConn) {
+        pipes.configure(tuning, maxConn);
+        all.forEach(loop -> loop.run(() -> loop.runQueue().configure(tuning.loops())));
+        all.forEach(loop -> cpuMap.place(loop, tuning.cpuMap().get(loop.index() + 1)));
+    }
+
+    /** {@code set profiling tasks}. From any thread but a loop's. */
+    public void profile(LoopTuning.Profiling mode) {
+        all.forEach(loop -> loop.run(() -> loop.runQueue().profile(mode)));
+    }
+
+    /** What each loop has measured. From any thread but a loop's. */
+    public List<RunQueue.Profile> profiles() {
+        return all.stream()
+                .map(
+                        loop ->
+                                loop.executor()
+                                        .submit(() -> loop.runQueue().profile())
+                                        .syncUninterruptibly()
+                                        .getNow())
+                .toList();
+    }
+
+    public SocketBudget sockets() {
+        return sockets;
+    }
+
+    public Pipes pipes() {
+        return pipes;
+    }
+
+    public Listeners listeners() {
+        return listeners;
+    }
+
+    public ByteBufAllocator allocator() {
+        return allocator;
+    }
+
+    /**
+     * How many loops get to a task in time. From any thread but a loop's; waits no longer than the
+     * time.
+     */
+    public int answering(long limitMs) {
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMs);
+        List<Future<?>> answers = new ArrayList<>();
+        for (Loop loop : all) {
+            answers.add(loop.executor().submit(() -> {}));
+        }
+        int count = 0;
+        for (Future<?> answer : answers) {
+            long leftNs = Math.max(0, deadlineNs - System.nanoTime());
+            count += answer.awaitUninterruptibly(leftNs, TimeUnit.NANOSECONDS) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** Ends the loops and closes every connection. */
+    public void stop() {
+        group.shutdownGracefully(0, STOP_PATIENCE_MS, TimeUnit.MILLISECONDS)
+                .awaitUninterruptibly(STOP_PATIENCE_MS);
+    }
+}

@@ -1,0 +1,47 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.base.net.IpAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses of this machine's interfaces. For any thread. */
+public final class MachineAddresses {
+
+    /** Listing them costs more than a request; a virtual IP that moves is seen this much later. */
+    private static final long KEPT_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private record Listing(Set<IpAddress> addresses, long madeNs) {}
+
+    private static volatile @Nullable Listing last;
+
+    private MachineAddresses() {}
+
+    public static boolean contain(IpAddress address) {
+        return address.isLoopback() || current().contains(address.toV6());
+    }
+
+    private static Set<IpAddress> current() {
+        long nowNs = System.nanoTime();
+        Listing listing = last;
+        if (listing == null || nowNs - listing.madeNs() > KEPT_NS) {
+            listing = new Listing(list(), nowNs);
+            last = listing;
+        }
+        return listing.addresses();
+    }
+
+    private static Set<IpAddress> list() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .map(each -> IpAddress.ofBytes(each.getAddress()).toV6())
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (SocketException none) {
+            return Set.of();
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.linux.SplicePipe;
+import io.netty.channel.FileRegion;
+import io.netty.util.AbstractReferenceCounted;
+import java.io.IOException;
+import java.nio.channels.WritableByteChannel;
+
+/**
+ * Bytes in a pipe, as a message in a channel's queue of writes: so they keep their place among
+ * copied bytes, and before a shutdown or close. Releasing it gives the pipe back.
+ */
+final class PipedBytes extends AbstractReferenceCounted implements FileRegion {
+
+    private final Pipes.Pool pool;
+    private final SplicePipe pipe;
+    private final int socket;
+    private final long countBytes;
+
+    /**
+     * @param socket the descriptor of the channel it is written to
+     */
+    PipedBytes(Pipes.Pool pool, SplicePipe pipe, int socket) {
+        this.pool = pool;
+        this.pipe = pipe;
+        this.socket = socket;
+        this.countBytes = pipe.heldBytes();
+    }
+
+    @Override
+    public long transferTo(WritableByteChannel unused, long position) throws IOException {
+        int sent = pipe.drain(socket);
+        pool.count(sent);
+        return sent;
+    }
+
+    @Override
+    protected void deallocate() {
+        pool.giveBack(pipe);
+    }
+
+    @Override
+    public long position() {
+        return 0;
+    }
+
+    @Override
+    public long count() {
+        return countBytes;
+    }
+
+    @Override
+    public long transferred() {
+        return countBytes - pipe.heldBytes();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty's former spelling, still abstract
+    public long transfered() {
+        return transferred();
+    }
+
+    @Override
+    public FileRegion retain() {
+        return retain(1);
+    }
+
+    @Override
+    public FileRegion retain(int increment) {
+        super.retain(increment);
+        return this;
+    }
+
+    @Override
+    public FileRegion touch() {
+        return this;
+    }
+
+    @Override
+    public FileRegion touch(Object hint) {
+        return this;
+    }
+}

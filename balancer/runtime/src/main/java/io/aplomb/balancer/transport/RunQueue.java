@@ -1,0 +1,200 @@
+package io.aplomb.balancer.transport;
+
+import io.aplomb.balancer.model.LoopTuning;
+import io.aplomb.balancer.model.LoopTuning.Profiling;
+import io.netty.channel.Channel;
+import io.netty.channel.unix.UnixChannel;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The events of one round, held back to be sorted by urgency, run in batches and timed. Every event
+ * runs in its round, so none starves. Unless a configuration asks for one of the three the queue is
+ * inactive, and events go past it.
+ *
+ * <p>For the loop's own thread.
+ */
+public final class RunQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(RunQueue.class);
+
+    // Manual 3.2 "profiling.tasks": when "auto" begins and ends, and over how many rounds.
+    private static final long SLOW_ROUND_NS = 1_000_000;
+    private static final long FAST_ROUND_NS = 990_000;
+    private static final int AVERAGED_ROUNDS = 1_024;
+
+    /** Behind every value of {@code nice}. */
+    private static final int BULK_RANK = 4_096;
+
+    private final Runnable flush;
+    private final LongSupplier clockNs;
+    private final IntObjectMap<Owner> owners = new IntObjectHashMap<>();
+    private final List<Event> ready = new ArrayList<>();
+    private final Map<Kind, Task> totals = new EnumMap<>(Kind.class);
+    private final Owner nobody = new Owner(Kind.OTHER_IO, new Task(0));
+    private LoopTuning tuning = LoopTuning.DEFAULT;
+    private Profiling profiling = Profiling.OFF;
+    private boolean active;
+    private boolean measuring;
+    private long averageRoundNs;
+
+    /** Whom the event at hand is charged to, and how long it waited; null between timed events. */
+    private @Nullable Owner running;
+
+    private long waitedNs;
+
+    /** Whose events they are. */
+    public enum Kind {
+        CLIENT_IO,
+        SERVER_IO,
+        /** Accepting, connecting, handshakes, the runtime sockets. */
+        OTHER_IO
+    }
+
+    /** The events of one kind since profiling was switched on. */
+    public record Total(Kind kind, long calls, long cpuNs, long latencyNs) {}
+
+    /** What one loop has measured, and whether it does so now. */
+    public record Profile(Profiling mode, boolean measuring, List<Total> totals) {}
+
+    private record Owner(Kind kind, Task task) {}
+
+    /** The lower its rank, the sooner it runs. */
+    private record Event(Owner owner, int rank, Runnable work) {}
+
+    /**
+     * @param flush sends what events have written
+     */
+    RunQueue(Runnable flush, LongSupplier clockNs) {
+        this.flush = flush;
+        this.clockNs = clockNs;
+    }
+
+    void configure(LoopTuning wanted) {
+        tuning = wanted;
+        profile(wanted.profiling());
+    }
+
+    /** Switching it on clears what was measured. */
+    void profile(Profiling mode) {
+        profiling = mode;
+        measuring = mode == Profiling.ON;
+        active =
+                mode != Profiling.OFF
+                        || tuning.prioritized()
+                        || tuning.lowLatency()
+                        || tuning.batchEvents() > 0;
+        if (measuring) {
+            totals.clear();
+        }
+    }
+
+    Profile profile() {
+        List<Total> all = new ArrayList<>();
+        totals.forEach(
+                (kind, sum) -> all.add(new Total(kind, sum.calls(), sum.cpuNs(), sum.latencyNs())));
+        return new Profile(profiling, measuring, all);
+    }
+
+    public boolean isActive() {
+        return active;
+    }
+
+    boolean pollsBusily() {
+        return tuning.busyPolling();
+    }
+
+    /** A stream begins: the event at hand and those of its client's socket are its own. */
+    public Task begin(Channel client, int nice) {
+        Task task = new Task(nice);
+        assign(client, Kind.CLIENT_IO, task);
+        if (running != null) {
+            running = new Owner(Kind.CLIENT_IO, task);
+            task.called(waitedNs);
+        }
+        return task;
+    }
+
+    /** Gives a socket's events to a task. A stream of HTTP/2 has no socket to itself. */
+    public void assign(Channel channel, Kind kind, @Nullable Task task) {
+        if (task != null && channel instanceof UnixChannel socket && socket.isOpen()) {
+            assign(socket.fd().intValue(), kind, task);
+        }
+    }
+
+    void assign(int descriptor, Kind kind, Task task) {
+        owners.put(descriptor, new Owner(kind, task));
+    }
+
+    void forget(int descriptor) {
+        owners.remove(descriptor);
+    }
+
+    void add(int descriptor, Runnable work) {
+        Owner owner = Objects.requireNonNullElse(owners.get(descriptor), nobody);
+        owner.task.queued();
+        boolean last = tuning.lowLatency() && owner != nobody && owner.task.isBulk();
+        ready.add(new Event(owner, owner.task.nice() + (last ? BULK_RANK : 0), work));
+    }
+
+    /** Runs all that was added. What the urgent ones wrote is sent before the others run. */
+    void run() {
+        if (ready.isEmpty()) {
+            return;
+        }
+        long beganNs = clockNs.getAsLong();
+        ready.sort(Comparator.comparingInt(Event::rank));
+        int batch = 0;
+        int rank = ready.getFirst().rank();
+        for (Event event : ready) {
+            if (event.rank() != rank || (batch > 0 && batch == tuning.batchEvents())) {
+                flush.run();
+                batch = 0;
+                rank = event.rank();
+            }
+            batch++;
+            if (measuring) {
+                runTimed(event, beganNs);
+            } else {
+                runGuarded(event);
+            }
+        }
+        ready.clear();
+        if (profiling == Profiling.AUTO) {
+            averageRoundNs += (clockNs.getAsLong() - beganNs - averageRoundNs) / AVERAGED_ROUNDS;
+            measuring = averageRoundNs >= (measuring ? FAST_ROUND_NS : SLOW_ROUND_NS);
+        }
+    }
+
+    private void runTimed(Event event, long roundBeganNs) {
+        long beganNs = clockNs.getAsLong();
+        waitedNs = beganNs - roundBeganNs;
+        running = event.owner;
+        running.task.called(waitedNs);
+        runGuarded(event);
+        long tookNs = clockNs.getAsLong() - beganNs;
+        running.task.ran(tookNs);
+        Task total = totals.computeIfAbsent(running.kind, _ -> new Task(0));
+        total.called(waitedNs);
+        total.ran(tookNs);
+        running = null;
+    }
+
+    /** As in Netty's own loop, nothing that one connection throws may end the thread. */
+    private static void runGuarded(Event event) {
+        try {
+            event.work.run();
+        } catch (RuntimeException | Error bug) {
+            LOG.error("an event failed", bug);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.aplomb.balancer.upstream;
+
+import io.aplomb.balancer.expr.facts.TlsFacts;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.StreamConnection;
+import io.aplomb.balancer.tls.TlsFailure;
+import io.aplomb.balancer.tls.TlsSessionFacts;
+import io.aplomb.balancer.transport.Addresses;
+import java.net.SocketAddress;
+import javax.net.ssl.SSLException;
+
+/** A server was reached, but TLS with it did not come about. */
+public final class FailedHandshake extends SSLException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final SocketAddress local;
+    private final SocketAddress remote;
+    private final transient TlsFacts facts;
+
+    FailedHandshake(SocketAddress local, SocketAddress remote, TlsFacts facts, Throwable cause) {
+        super(cause.getMessage(), cause);
+        this.local = local;
+        this.remote = remote;
+        this.facts = facts;
+    }
+
+    /**
+     * Leaves in a stream what {@code bc_err} and {@code ssl_bc_err} say of an attempt that failed.
+     */
+    public static void note(Throwable cause, Stream stream) {
+        StreamConnection side = stream.serverSide();
+        stream.serverConnected(cause instanceof FailedHandshake || cause instanceof FailedDial);
+        if (cause instanceof FailedDial failed) {
+            failed.describeIn(stream);
+        } else if (cause instanceof FailedHandshake failed) {
+            TlsFailure failure = TlsFailure.of(failed);
+            side.open(
+                    Addresses.ipOf(failed.local),
+                    Addresses.portOf(failed.local),
+                    Addresses.ipOf(failed.remote),
+                    Addresses.portOf(failed.remote),
+                    0);
+            side.tls(failed.facts);
+            side.error(failure.code(), failure.text());
+        }
+    }
+
+    /**
+     * The same of a connection that broke later. In TLS 1.3 that is how a client learns that its
+     * certificate was refused (RFC 8446 section 4.4.2.4).
+     */
+    public static void noteLater(Throwable cause, Stream stream) {
+        if (stream.serverSide().tls() instanceof TlsSessionFacts facts
+                && facts.failedLater(cause)) {
+            stream.serverSide().error(TlsFailure.FATAL.code(), TlsFailure.FATAL.text());
+        }
+    }
+
+    /** Whether that is why it broke: the connection has failed then, not the response. */
+    public static boolean endedLater(Stream stream) {
+        return stream.serverSide().tls() instanceof TlsSessionFacts facts
+                && facts.certificateRefused();
+    }
+}

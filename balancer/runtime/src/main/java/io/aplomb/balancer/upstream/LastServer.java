@@ -1,0 +1,52 @@
+package io.aplomb.balancer.upstream;
+
+import io.aplomb.balancer.model.Balance;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.ServerRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manual 4.2 "option prefer-last-server", and the same after NTLM. It is no persistence: a hash and
+ * too long a queue go first, and cookies are set as for any choice.
+ */
+final class LastServer {
+
+    private LastServer() {}
+
+    /** The server that the client's next request had better go to; null for any. */
+    static @Nullable ServerRuntime preferred(BackendRuntime backend, Stream stream) {
+        if (!backend.part().preferLastServer() && !stream.prefersLastServer()) {
+            return null;
+        }
+        ServerRuntime last = stream.lastServer(backend);
+        boolean fits =
+                last != null
+                        && anyWillDo(backend)
+                        && last.backendRuntime() == backend
+                        && last.usable()
+                        && (last.config().maxQueue() == 0 || !last.queueFull())
+                        && hasRoom(last, backend.config().http().maxKeepAliveQueue());
+        return fits ? last : null;
+    }
+
+    private static boolean anyWillDo(BackendRuntime backend) {
+        return switch (backend.part().balance()) {
+            case Balance.RoundRobin _,
+                    Balance.SmoothRoundRobin _,
+                    Balance.StaticRoundRobin _,
+                    Balance.LeastConnections _,
+                    Balance.First _,
+                    Balance.Random _ ->
+                    true;
+            default -> false;
+        };
+    }
+
+    private static boolean hasRoom(ServerRuntime server, @Nullable Integer maxQueue) {
+        return maxQueue == null
+                || server.queued() < maxQueue
+                || server.maxConn() == 0
+                || server.sessions().current() < server.maxConn();
+    }
+}

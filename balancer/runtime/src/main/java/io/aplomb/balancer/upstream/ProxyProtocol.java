@@ -1,0 +1,114 @@
+package io.aplomb.balancer.upstream;
+
+import io.aplomb.balancer.model.SendProxy;
+import io.aplomb.balancer.routing.stream.Stream;
+import io.aplomb.balancer.routing.stream.StreamConnection;
+import io.aplomb.balancer.transport.Loop;
+import io.aplomb.base.net.IpAddress;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the header that tells a server who its client is (the PROXY protocol, versions 1 and 2).
+ */
+public final class ProxyProtocol {
+
+    private static final byte[] V2_SIGNATURE = {
+        0x0D, 0x0A, 0x0D, 0x0A, 0x00, 0x0D, 0x0A, 0x51, 0x55, 0x49, 0x54, 0x0A
+    };
+
+    private static final int V2_PROXY = 0x21;
+    private static final int V2_LOCAL = 0x20;
+    private static final int V2_UNSPECIFIED = 0x00;
+    private static final int V2_TCP_OVER_V4 = 0x11;
+    private static final int V2_TCP_OVER_V6 = 0x21;
+    private static final int V2_LENGTH_AT = 14;
+    private static final int V2_HEAD_BYTES = 16;
+    private static final int LONGEST_BYTES = 128;
+
+    private ProxyProtocol() {}
+
+    /** The header, or null when the server wants none. */
+    static @Nullable ByteBuf header(SendProxy wanted, Stream stream, Loop loop) {
+        return switch (wanted.version()) {
+            case NONE -> null;
+            case V1 -> v1(stream.client(), loop.allocator().ioBuffer(LONGEST_BYTES));
+            case V2 -> v2(wanted, stream, loop);
+        };
+    }
+
+    /**
+     * The header of a health check, which has no client and tells of its own connection.
+     *
+     * @param version that of the server's traffic; 1 where that has none
+     * @param neverLocal whether version 2 tells addresses too, instead of the command LOCAL
+     */
+    public static byte[] ofCheck(
+            SendProxy.Version version, StreamConnection own, boolean neverLocal) {
+        ByteBuf out = Unpooled.buffer(LONGEST_BYTES);
+        if (version != SendProxy.Version.V2) {
+            return ByteBufUtil.getBytes(v1(own, out));
+        }
+        addresses(out.writeBytes(V2_SIGNATURE), neverLocal ? own : new StreamConnection());
+        return ByteBufUtil.getBytes(out.setShort(V2_LENGTH_AT, out.writerIndex() - V2_HEAD_BYTES));
+    }
+
+    /** The header of a connection that tells no addresses; empty where none is wanted. */
+    public static byte[] withoutClient(SendProxy.Version version) {
+        return version == SendProxy.Version.NONE
+                ? new byte[0]
+                : ofCheck(version, new StreamConnection(), false);
+    }
+
+    private static ByteBuf v1(StreamConnection client, ByteBuf out) {
+        IpAddress from = client.source();
+        IpAddress to = client.destination();
+        String line = "PROXY UNKNOWN\r\n";
+        if (from != null && to != null) {
+            boolean v6 = from.v6() || to.v6();
+            line =
+                    "PROXY %s %s %s %d %d\r\n"
+                            .formatted(
+                                    v6 ? "TCP6" : "TCP4",
+                                    v6 ? from.toV6() : from,
+                                    v6 ? to.toV6() : to,
+                                    client.sourcePort(),
+                                    client.destinationPort());
+        }
+
+        out.writeCharSequence(line, StandardCharsets.US_ASCII);
+        return out;
+    }
+
+    private static ByteBuf v2(SendProxy wanted, Stream stream, Loop loop) {
+        ByteBuf out = loop.allocator().ioBuffer(LONGEST_BYTES);
+        int start = out.writerIndex();
+        out.writeBytes(V2_SIGNATURE);
+        addresses(out, stream.client());
+        ProxyFieldWriter fields = new ProxyFieldWriter(out, stream);
+        fields.write(wanted);
+        out.setShort(start + V2_LENGTH_AT, out.writerIndex() - start - V2_HEAD_BYTES);
+        fields.finish(start);
+        return out;
+    }
+
+    /** Command, family, a length to be filled in, and the addresses. */
+    private static void addresses(ByteBuf out, StreamConnection client) {
+        IpAddress from = client.source();
+        IpAddress to = client.destination();
+        if (from == null || to == null) {
+            out.writeByte(V2_LOCAL).writeByte(V2_UNSPECIFIED).writeShort(0);
+            return;
+        }
+        out.writeByte(V2_PROXY);
+        boolean v6 = from.v6() || to.v6();
+        out.writeByte(v6 ? V2_TCP_OVER_V6 : V2_TCP_OVER_V4);
+        out.writeShort(0);
+        out.writeBytes((v6 ? from.toV6() : from).toBytes());
+        out.writeBytes((v6 ? to.toV6() : to).toBytes());
+        out.writeShort(client.sourcePort()).writeShort(client.destinationPort());
+    }
+}

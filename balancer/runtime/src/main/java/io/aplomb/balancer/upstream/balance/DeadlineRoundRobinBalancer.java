@@ -1,0 +1,216 @@
+package io.aplomb.balancer.upstream.balance;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code roundrobin} in HAProxy's order: earliest deadline first, in rounds of as many choices as
+ * the weights add up to. A server is due every sum / weight choices; when none is due, the heaviest
+ * that has not had a turn in this round begins (3/1 gives a a a b).
+ *
+ * <p>A server that is full or avoided loses its turn. A change moves only the deadline of the
+ * server it concerns: beginning the round anew would starve light servers.
+ */
+final class DeadlineRoundRobinBalancer<C extends Candidate> implements Balancer<C> {
+
+    /** Those with a deadline in this round. */
+    private final PriorityQueue<Turn> begun = new PriorityQueue<>(Turn::byDeadline);
+
+    /** Those that have had no turn in this round yet. */
+    private PriorityQueue<Turn> waiting = new PriorityQueue<>(Turn::byWeight);
+
+    /** Those that have had their last. */
+    private PriorityQueue<Turn> finished = new PriorityQueue<>(Turn::byWeight);
+
+    /** Empty between choices. */
+    private final Deque<Turn> passedOver = new ArrayDeque<>();
+
+    private Map<C, Turn> turns = Map.of();
+    private long totalWeight;
+    private long roundLength;
+
+    /** Turns since the round began: the clock of the deadlines. */
+    private long position;
+
+    private long arrivals;
+
+    private final class Turn {
+        final C candidate;
+
+        /** 0 while it takes no part. */
+        int weight;
+
+        long due;
+        long formerDue;
+
+        /** What the division by its weight has left over so far. */
+        long remainder;
+
+        /** Among equals the one that joined its queue first goes first. */
+        long arrival;
+
+        Turn(C candidate) {
+            this.candidate = candidate;
+        }
+
+        int byDeadline(Turn other) {
+            long order = due != other.due ? due - other.due : lateness() - other.lateness();
+            return Long.signum(order != 0 ? order : arrival - other.arrival);
+        }
+
+        int byWeight(Turn other) {
+            return weight != other.weight
+                    ? other.weight - weight
+                    : Long.compare(arrival, other.arrival);
+        }
+
+        private long lateness() {
+            return Math.floorDiv(remainder - weight, Candidate.WEIGHT_SCALE);
+        }
+
+        void join(PriorityQueue<Turn> queue) {
+            arrival = arrivals++;
+            queue.add(this);
+        }
+
+        void schedule() {
+            join(due < Math.min(roundLength, totalWeight) ? begun : finished);
+        }
+
+        void spend() {
+            formerDue = due;
+            remainder += totalWeight;
+            due += remainder / weight;
+            remainder %= weight;
+            position++;
+        }
+
+        void reweigh(int wanted) {
+            if (wanted == weight) {
+                return;
+            }
+            boolean returns = weight == 0;
+            boolean waited =
+                    !returns
+                            && !begun.remove(this)
+                            && !finished.remove(this)
+                            && waiting.remove(this);
+            totalWeight += wanted - weight;
+            weight = wanted;
+            if (weight == 0) {
+                return;
+            }
+            if (waited) {
+                join(waiting);
+            } else if (returns) {
+                due = position + (totalWeight - position) / weight;
+                schedule();
+            } else {
+                long interval = totalWeight / weight;
+                long sooner = Math.min(due, formerDue + interval);
+                due = sooner > position + 1 ? sooner : position + interval;
+                remainder = 0;
+                schedule();
+            }
+        }
+    }
+
+    @Override
+    public void update(List<? extends C> candidates) {
+        Map<C, Turn> former = new HashMap<>(turns);
+        turns = new HashMap<>();
+        for (C candidate : candidates) {
+            Turn known = former.remove(candidate);
+            Turn turn = known == null ? new Turn(candidate) : known;
+            turns.put(candidate, turn);
+            turn.reweigh(candidate.usable() ? candidate.effectiveWeight() : 0);
+        }
+        former.values().forEach(gone -> gone.reweigh(0));
+        if (roundLength == 0) {
+            beginRound();
+        }
+    }
+
+    @Override
+    public @Nullable C pick(Selection selection) {
+        if (totalWeight == 0) {
+            return null;
+        }
+        Turn chosen = nextWithRoom(selection);
+        boolean roundEnded = chosen == null;
+        if (roundEnded) {
+            beginRound();
+            chosen = nextWithRoom(selection);
+        }
+        if (chosen == null) {
+            chosen = takeAvoided();
+        }
+        if (chosen != null) {
+            chosen.schedule();
+        }
+        for (Turn turn = passedOver.poll(); turn != null; turn = passedOver.poll()) {
+            if (roundEnded) {
+                turn.join(waiting);
+            } else {
+                turn.schedule();
+            }
+        }
+        return chosen == null ? null : chosen.candidate;
+    }
+
+    private void beginRound() {
+        PriorityQueue<Turn> empty = waiting;
+        waiting = finished;
+        finished = empty;
+        roundLength = totalWeight;
+        position = 0;
+    }
+
+    /** Null when the round ends first. */
+    private @Nullable Turn nextWithRoom(Selection selection) {
+        for (Turn turn = next(); turn != null; turn = next()) {
+            turn.spend();
+            if (!turn.candidate.saturated() && !selection.avoids(turn.candidate)) {
+                return turn;
+            }
+            passedOver.push(turn);
+        }
+        return null;
+    }
+
+    private @Nullable Turn next() {
+        Turn earliest = begun.peek();
+        if (waiting.isEmpty() || (earliest != null && earliest.due <= position)) {
+            return begun.poll();
+        }
+        Turn heaviest = waiting.remove();
+        heaviest.due = position;
+        heaviest.remainder = 0;
+        return heaviest;
+    }
+
+    private @Nullable Turn takeAvoided() {
+        Turn avoided =
+                passedOver.stream()
+                        .filter(turn -> !turn.candidate.saturated())
+                        .findFirst()
+                        .orElse(null);
+        passedOver.remove(avoided);
+        return avoided;
+    }
+
+    @Override
+    public boolean keepsPlaces() {
+        return true;
+    }
+
+    @Override
+    public boolean dynamic() {
+        return true;
+    }
+}

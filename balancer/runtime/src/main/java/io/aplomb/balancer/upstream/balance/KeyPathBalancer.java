@@ -1,0 +1,58 @@
+package io.aplomb.balancer.upstream.balance;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * nginx's {@code ip_hash} and {@code hash}: each key has a path through all servers of the group,
+ * and gets the first on it that can take it. A server that is down keeps its keys, so that no
+ * others move.
+ *
+ * <p>The numbers are nginx's own (ngx_http_upstream_ip_hash_module, ngx_http_upstream_hash_module),
+ * or keys would land elsewhere than before a migration.
+ */
+final class KeyPathBalancer<C extends Candidate> implements Balancer<C> {
+
+    /** After so many steps nginx gives up on the key and takes servers in turn. */
+    private static final int MAX_STEPS = 20;
+
+    private final KeyPath path;
+    private final Balancer<C> inTurn = new RoundRobinBalancer<>();
+    private List<C> servers = List.of();
+
+    KeyPathBalancer(KeyPath path) {
+        this.path = path;
+    }
+
+    @Override
+    public void update(List<? extends C> candidates) {
+        servers = List.copyOf(candidates);
+        path.place(servers);
+        inTurn.update(candidates);
+    }
+
+    @Override
+    public @Nullable C pick(Selection selection) {
+        if (selection.hasKey() && !servers.isEmpty()) {
+            long position = path.begin(selection);
+            for (int step = 0; step <= MAX_STEPS; step++) {
+                position = path.step(position, step, selection);
+                C server = servers.get(path.serverAt(position));
+                if (server.usable() && !server.saturated() && !selection.avoids(server)) {
+                    return server;
+                }
+            }
+        }
+        return inTurn.pick(selection);
+    }
+
+    @Override
+    public boolean keepsPlaces() {
+        return true;
+    }
+
+    @Override
+    public boolean dynamic() {
+        return true;
+    }
+}

@@ -1,0 +1,73 @@
+package io.aplomb.balancer.upstream.balance;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code load-header}: smooth round robin by weight x spare capacity, which is 100 % less the load
+ * that a server reports.
+ *
+ * <p>Always taking the least loaded would send everybody to one server until its next report
+ * (Mitzenmacher, "How useful is old information?"). A full server keeps 1 %, to be heard again; one
+ * that has not reported counts as half loaded.
+ */
+final class ReportedLoadBalancer<C extends Candidate> implements Balancer<C> {
+    private static final double FULL_PERCENT = 100;
+
+    private final Function<C, MovingAverage> loads;
+    private List<Turn<C>> turns = List.of();
+
+    private static final class Turn<C extends Candidate> extends Usable.Entry<C> {
+        double credit;
+
+        Turn(C candidate, double credit) {
+            super(candidate);
+            this.credit = credit;
+        }
+    }
+
+    ReportedLoadBalancer(Function<C, MovingAverage> loads) {
+        this.loads = loads;
+    }
+
+    @Override
+    public void update(List<? extends C> candidates) {
+        Map<Integer, Double> credits = new HashMap<>();
+        turns.forEach(turn -> credits.put(turn.candidate.id(), turn.credit));
+        turns =
+                Usable.<C>of(candidates).stream()
+                        .map(each -> new Turn<>(each, credits.getOrDefault(each.id(), 0.0)))
+                        .toList();
+    }
+
+    @Override
+    public @Nullable C pick(Selection selection) {
+        double total = 0;
+        for (Turn<C> turn : turns) {
+            if (!turn.candidate.saturated() && !selection.avoids(turn.candidate)) {
+                double share = turn.weight * sparePercent(turn.candidate);
+                turn.credit += share;
+                total += share;
+            }
+        }
+        Turn<C> chosen = Usable.best(turns, selection, (one, best) -> one.credit > best.credit);
+        if (chosen == null) {
+            return null;
+        }
+        chosen.credit -= total;
+        return chosen.candidate;
+    }
+
+    private double sparePercent(C server) {
+        double load = loads.apply(server).value();
+        return load < 0 ? FULL_PERCENT / 2 : Math.max(1, FULL_PERCENT - load);
+    }
+
+    @Override
+    public boolean dynamic() {
+        return true;
+    }
+}

@@ -1,0 +1,121 @@
+package io.aplomb.balancer.upstream.balance;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@code smooth-rr}, nginx's default: each server in turn, by weight, interleaved.
+ *
+ * <p>Smooth weighted round robin: at each choice every candidate earns its weight, the richest is
+ * chosen and pays the sum of all weights. Over one cycle each server is chosen in proportion to its
+ * weight and its turns are spread evenly (3/1 gives a a b a, not a a a b). Credits survive weight
+ * changes, so no burst follows one.
+ *
+ * <p>Servers of one weight stand in a ring, as in HAProxy: one that comes back has the last turn.
+ */
+final class RoundRobinBalancer<C extends Candidate> implements Balancer<C> {
+
+    private List<Turn<C>> turns = List.of();
+
+    /** All weights are the same, so that a cursor does it. */
+    private boolean even;
+
+    private int cursor;
+
+    private static final class Turn<C extends Candidate> extends Usable.Entry<C> {
+        long credit;
+
+        Turn(C candidate, long credit) {
+            super(candidate);
+            this.credit = credit;
+        }
+    }
+
+    @Override
+    public void update(List<? extends C> candidates) {
+        Map<Integer, Turn<C>> former = new HashMap<>();
+        for (Turn<C> turn : turns) {
+            former.put(turn.candidate.id(), turn);
+        }
+        var next = new ArrayList<Turn<C>>();
+        for (C candidate : Usable.<C>of(candidates)) {
+            Turn<C> known = former.get(candidate.id());
+            next.add(new Turn<>(candidate, known == null ? 0 : rescaled(known, candidate)));
+        }
+        even = next.stream().mapToInt(turn -> turn.weight).distinct().count() == 1;
+        if (even) {
+            keepOrder(next);
+        }
+        turns = next;
+        cursor = 0;
+    }
+
+    private void keepOrder(List<Turn<C>> next) {
+        Map<Integer, Integer> places = new HashMap<>();
+        for (int i = 0; i < turns.size(); i++) {
+            places.put(turns.get((cursor + i) % turns.size()).candidate.id(), i);
+        }
+        next.sort(
+                Comparator.comparingInt(
+                        turn -> places.getOrDefault(turn.candidate.id(), places.size())));
+    }
+
+    /** A credit is worth so many turns of its server, whatever the weight is now. */
+    private static long rescaled(Turn<?> known, Candidate candidate) {
+        return known.credit * candidate.effectiveWeight() / known.weight;
+    }
+
+    @Override
+    public @Nullable C pick(Selection selection) {
+        if (even) {
+            return inTurn(selection);
+        }
+        long total = earn(selection);
+        if (total == 0) {
+            return onlyAvoided(selection);
+        }
+        Turn<C> chosen = Usable.best(turns, selection, (turn, best) -> turn.credit > best.credit);
+        if (chosen == null) {
+            return null;
+        }
+        chosen.credit -= total;
+        return chosen.candidate;
+    }
+
+    private @Nullable C inTurn(Selection selection) {
+        for (int i = 0; i < turns.size(); i++) {
+            C candidate = turns.get(cursor).candidate;
+            cursor = (cursor + 1) % turns.size();
+            if (!candidate.saturated() && !selection.avoids(candidate)) {
+                return candidate;
+            }
+        }
+        return onlyAvoided(selection);
+    }
+
+    private long earn(Selection selection) {
+        long total = 0;
+        for (int i = 0; i < turns.size(); i++) {
+            Turn<C> turn = turns.get(i);
+            if (!turn.candidate.saturated() && !selection.avoids(turn.candidate)) {
+                turn.credit += turn.weight;
+                total += turn.weight;
+            }
+        }
+        return total;
+    }
+
+    private @Nullable C onlyAvoided(Selection selection) {
+        Turn<C> avoided = Usable.best(turns, selection, (turn, best) -> false);
+        return avoided == null ? null : avoided.candidate;
+    }
+
+    @Override
+    public boolean dynamic() {
+        return true;
+    }
+}

@@ -1,0 +1,77 @@
+package io.aplomb.balancer.upstream.balance;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.zip.CRC32;
+
+/** Positions are numbers, of which each server has as many of the total as its weight says. */
+abstract sealed class ShareKeyPath implements KeyPath {
+
+    private int[] weights = {};
+    private int total;
+
+    @Override
+    public void place(List<? extends Candidate> servers) {
+        weights = servers.stream().mapToInt(KeyPath::weight).toArray();
+        total = 0;
+        for (int weight : weights) {
+            total += weight;
+        }
+    }
+
+    @Override
+    public int serverAt(long position) {
+        long rest = position % total;
+        int server = 0;
+        while (rest >= weights[server]) {
+            rest -= weights[server];
+            server++;
+        }
+        return server;
+    }
+
+    /** {@code ip_hash}: the first three octets of an IPv4 address, all of an IPv6 one. */
+    static final class OfAddress extends ShareKeyPath {
+
+        private static final int BEGIN = 89;
+        private static final int FACTOR = 113;
+        private static final int MODULUS = 6_271;
+        private static final int IPV4_OCTETS = 4;
+
+        @Override
+        public long begin(Selection selection) {
+            return BEGIN;
+        }
+
+        @Override
+        public long step(long position, int step, Selection selection) {
+            int length = selection.keyLength();
+            int counted = length == IPV4_OCTETS ? length - 1 : length;
+            long hash = position;
+            for (int i = 0; i < counted; i++) {
+                int octet = selection.keyBytes()[selection.keyOffset() + i] & 0xFF;
+                hash = (hash * FACTOR + octet) % MODULUS;
+            }
+            return hash;
+        }
+    }
+
+    /** {@code hash KEY}, as the Perl library Cache::Memcached does it. */
+    static final class OfKey extends ShareKeyPath {
+
+        @Override
+        public long begin(Selection selection) {
+            return 0;
+        }
+
+        @Override
+        public long step(long position, int step, Selection selection) {
+            CRC32 sum = new CRC32();
+            if (step > 0) {
+                sum.update(Integer.toString(step).getBytes(StandardCharsets.US_ASCII));
+            }
+            sum.update(selection.keyBytes(), selection.keyOffset(), selection.keyLength());
+            return position + ((sum.getValue() >> 16) & 0x7FFF);
+        }
+    }
+}

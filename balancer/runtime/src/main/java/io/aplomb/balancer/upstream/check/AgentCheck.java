@@ -1,0 +1,114 @@
+package io.aplomb.balancer.upstream.check;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.aplomb.balancer.model.ConnectOptions;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.state.AgentTarget;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.BlockingDialer;
+import io.aplomb.balancer.upstream.health.AgentAnswer;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One question to an agent: connects, sends what {@code agent-send} says, reads one line (manual
+ * 5.2 "agent-check"). In clear whatever the server speaks. Blocks; for a virtual thread.
+ *
+ * @param connectTimeoutMs for the connection
+ * @param answerTimeoutMs for what follows it
+ */
+record AgentCheck(
+        EndpointSpec target,
+        ConnectOptions route,
+        @Nullable String send,
+        long connectTimeoutMs,
+        long answerTimeoutMs) {
+
+    /** Longest line read, as HAProxy's default buffer: an agent that goes on is not heard. */
+    private static final int MAX_LINE_BYTES = 16_384;
+
+    private static final String EMPTY = "TCPCHK got an empty response at step 2";
+
+    /** The agent as an administrator left it; timeouts as those of a health check. */
+    static AgentCheck of(ServerRuntime server, long interMs) {
+        AgentTarget agent = server.agentTarget();
+        CheckTimes times = CheckTimes.of(server, interMs, ServerHealth::agent);
+        return new AgentCheck(
+                CheckPlan.place(server, agent.address(), agent.port()),
+                server.config().connect().forProbe(false),
+                agent.send(),
+                times.connectMs(),
+                times.answerMs());
+    }
+
+    /**
+     * @param heard told before the connection ends: by then, an agent finds its word in force
+     */
+    void ask(BlockingDialer dialer, Consumer<AgentAnswer> heard) {
+        long startNs = System.nanoTime();
+        try (CheckConnection connection =
+                new CheckConnection(target, route, CheckConnection.Ending.RESET)) {
+            connection.open(connectTimeoutMs, dialer);
+            connection.allow(answerTimeoutMs);
+            if (send != null && !send.isEmpty()) {
+                connection.send(send.getBytes(ISO_8859_1));
+            }
+            heard.accept(read(connection, startNs));
+        } catch (CheckFailure failure) {
+            heard.accept(failed(failure.status(), failure.info(), startNs));
+        }
+    }
+
+    private static AgentAnswer read(CheckConnection connection, long startNs) {
+        byte[] buffer = new byte[MAX_LINE_BYTES];
+        int length = 0;
+        try {
+            while (length < buffer.length) {
+                int read = connection.read(buffer, length);
+                if (read < 0) {
+                    break;
+                }
+                int end = endOfLine(buffer, length, length + read);
+                if (end >= 0) {
+                    return new AgentAnswer.Line(
+                            new String(buffer, 0, end, ISO_8859_1), elapsedMs(startNs));
+                }
+                length += read;
+            }
+        } catch (SocketTimeoutException late) {
+            return failed(CheckStatus.L7_TIMEOUT, "", startNs);
+        } catch (IOException broken) {
+            if (length > 0) {
+                return new AgentAnswer.Incomplete(elapsedMs(startNs));
+            }
+            return failed(CheckStatus.SOCKET_ERROR, CheckConnection.words(broken), startNs);
+        }
+        return length == 0
+                ? failed(CheckStatus.L7_RESPONSE, EMPTY, startNs)
+                : new AgentAnswer.Incomplete(elapsedMs(startNs));
+    }
+
+    private static int endOfLine(byte[] buffer, int from, int to) {
+        for (int i = from; i < to; i++) {
+            if (buffer[i] == '\n' || buffer[i] == '\r') {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    private static AgentAnswer failed(CheckStatus status, String info, long startNs) {
+        return new AgentAnswer.Failure(new CheckResult(status, 0, elapsedMs(startNs), info));
+    }
+
+    private static long elapsedMs(long startNs) {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+}

@@ -1,0 +1,80 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.AgentAnswer;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the agent of one server again and again ({@code agent-check}). */
+final class AgentMonitor implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AgentMonitor.class);
+
+    private final HealthChecks checks;
+    private final ServerRuntime server;
+    private final BackendRuntime backend;
+    private final long interMs;
+    private final int spreadPercent;
+    private final Repetition repetition = new Repetition(this::askIfDue, this::delayMs);
+
+    /**
+     * @param interMs {@code agent-inter}
+     */
+    AgentMonitor(HealthChecks checks, ServerRuntime server, long interMs, int spreadPercent) {
+        this.checks = checks;
+        this.server = server;
+        this.backend = server.backendRuntime();
+        this.interMs = interMs;
+        this.spreadPercent = spreadPercent;
+    }
+
+    void start(long delayMs) {
+        repetition.start("agent " + backend.name() + "/" + server.name(), delayMs);
+    }
+
+    @Override
+    public void close() {
+        repetition.close();
+    }
+
+    private void askIfDue() {
+        if (!backend.read(server, ServerHealth::isAgentCheckDue)) {
+            return;
+        }
+        backend.read(
+                server,
+                health -> {
+                    health.agentCheckStarted();
+                    return health;
+                });
+        ask();
+    }
+
+    private void heard(AgentAnswer answer) {
+        if (!repetition.isClosed()) {
+            checks.change(server, health -> health.agentEnded(answer, checks.nowMs()));
+        }
+    }
+
+    private void ask() {
+        try {
+            AgentCheck.of(server, interMs).ask(checks.dialer(), this::heard);
+        } catch (RuntimeException bug) {
+            // A check that breaks must not leave its server unasked for ever.
+            LOG.error("agent check of {}/{} failed", backend.name(), server.name(), bug);
+            heard(
+                    new AgentAnswer.Failure(
+                            new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug))));
+        }
+    }
+
+    private long delayMs() {
+        double random = ThreadLocalRandom.current().nextDouble();
+        return backend.read(server, health -> health.nextAgentCheckDelayMs(spreadPercent, random));
+    }
+}

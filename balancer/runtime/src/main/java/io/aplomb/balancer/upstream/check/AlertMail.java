@@ -1,0 +1,95 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.model.CheckStep;
+import io.aplomb.balancer.model.CheckStep.Expectation;
+import io.aplomb.balancer.model.ConnectOptions;
+import io.aplomb.balancer.model.HealthCheck;
+import io.aplomb.balancer.model.MailAlerts;
+import io.aplomb.balancer.model.SendProxy;
+import io.aplomb.base.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** One alert as an SMTP conversation (RFC 5321), in HAProxy's words: people filter by them. */
+record AlertMail(MailAlerts alerts, String line, ZonedDateTime at) {
+
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss Z '('zzz')'", Locale.ENGLISH);
+
+    /** Lines before the last one have a dash behind the code (RFC 5321 section 4.2.1). */
+    private static final Pattern LAST_LINE = Pattern.compile("(?m)^\\d{3}(?!-)[^\\n]*\\n");
+
+    /** Answers are short. */
+    private static final int BUFFER_BYTES = 4_096;
+
+    /** The conversation with one mailer. */
+    CheckPlan to(MailAlerts.Mailer mailer) {
+        HealthCheck script =
+                new HealthCheck(HealthCheck.Kind.TCP, steps(), false, false, false, null);
+        return new CheckPlan(
+                mailer.endpoint(),
+                ConnectOptions.NONE,
+                script,
+                null,
+                CheckStep.Connect.byDefault(true),
+                () -> {
+                    throw new IllegalStateException("mailers are spoken to in clear");
+                },
+                SendProxy.Version.NONE,
+                alerts.timeoutMs(),
+                alerts.timeoutMs(),
+                BUFFER_BYTES,
+                null,
+                false);
+    }
+
+    private List<CheckStep> steps() {
+        List<CheckStep> steps = new ArrayList<>();
+        answer(steps, 220);
+        exchange(steps, "HELO " + alerts.hostName(), 250);
+        exchange(steps, "MAIL FROM:<" + alerts.sender() + ">", 250);
+        exchange(steps, "RCPT TO:<" + alerts.recipient() + ">", 250);
+        exchange(steps, "DATA", 354);
+        exchange(steps, message(), 250);
+        exchange(steps, "QUIT", 221);
+        return steps;
+    }
+
+    private String message() {
+        // What a server or a check says may hold anything; a mail's lines are its structure.
+        String text = line.replaceFirst("\\.$", "").replaceAll("\\p{Cntrl}", " ");
+        return String.join(
+                "\r\n",
+                "From: " + alerts.sender(),
+                "To: " + alerts.recipient(),
+                "Date: " + DATE.format(at),
+                "Subject: [HAProxy Alert] " + text,
+                "",
+                text,
+                "",
+                ".");
+    }
+
+    private static void exchange(List<CheckStep> steps, String command, int code) {
+        byte[] octets = (command + "\r\n").getBytes(StandardCharsets.ISO_8859_1);
+        steps.add(new CheckStep.Send(null, Bytes.of(octets)));
+        answer(steps, code);
+    }
+
+    /** Waits for the last line of an answer, whatever it says, and only then judges it. */
+    private static void answer(List<CheckStep> steps, int code) {
+        steps.add(expect(LAST_LINE, 0));
+        steps.add(expect(Pattern.compile("(?m)^" + code + "(?!-)"), 1));
+    }
+
+    private static CheckStep expect(Pattern pattern, int minBytes) {
+        Expectation wanted = new Expectation.TextPattern(pattern);
+        return new CheckStep.Expect(
+                null, false, wanted, minBytes, null, null, null, null, null, null);
+    }
+}

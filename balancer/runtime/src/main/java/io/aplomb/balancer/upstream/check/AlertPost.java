@@ -1,0 +1,80 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.model.LogSettings;
+import io.aplomb.balancer.model.MailAlerts;
+import io.aplomb.balancer.state.HealthOutcome;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells people by mail what becomes of servers ({@code email-alert}). Each mailer is given one
+ * message after the other, in their order. Any thread; nobody waits for a mailer.
+ */
+final class AlertPost {
+
+    private static final Logger LOG = LoggerFactory.getLogger(AlertPost.class);
+
+    /** Messages that may wait for a mailer which is slow or gone. */
+    private static final int MAX_WAITING = 1_000;
+
+    /** How long a thread waits for more; after that nothing is left to be closed. */
+    private static final long IDLE_SECONDS = 10;
+
+    private final HealthChecks checks;
+    private final Map<MailAlerts.Mailer, ExecutorService> mailers = new ConcurrentHashMap<>();
+
+    AlertPost(HealthChecks checks) {
+        this.checks = checks;
+    }
+
+    /** Mails a line of the log if it is grave enough for its backend. */
+    void tell(ServerRuntime server, HealthOutcome.Line line) {
+        LogSettings log = server.backendRuntime().config().log();
+        MailAlerts alerts = log.mail();
+        if (alerts == null || line.mailed().level() > alerts.level()) {
+            return;
+        }
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+        AlertMail mail = new AlertMail(alerts, line.text(), now);
+        for (MailAlerts.Mailer mailer : alerts.mailers()) {
+            try {
+                mailers.computeIfAbsent(mailer, AlertPost::queue)
+                        .execute(() -> send(mail, mailer, server));
+            } catch (RejectedExecutionException full) {
+                LOG.warn("mailer {} does not keep up: not mailed: {}", mailer.name(), line.text());
+            }
+        }
+    }
+
+    private static ExecutorService queue(MailAlerts.Mailer mailer) {
+        ThreadPoolExecutor queue =
+                new ThreadPoolExecutor(
+                        1,
+                        1,
+                        IDLE_SECONDS,
+                        TimeUnit.SECONDS,
+                        new ArrayBlockingQueue<>(MAX_WAITING),
+                        Thread.ofVirtual().name("mailer " + mailer.name()).factory());
+        queue.allowCoreThreadTimeOut(true);
+        return queue;
+    }
+
+    private void send(AlertMail mail, MailAlerts.Mailer mailer, ServerRuntime server) {
+        CheckContext context = new CheckContext(server, checks);
+        CheckResult result = new CheckRun(mail.to(mailer), context, checks.dialer(), null).run();
+        if (result.status().isFailure()) {
+            LOG.warn("mailer {} has not taken an alert{}", mailer.name(), result.logText());
+        }
+    }
+}

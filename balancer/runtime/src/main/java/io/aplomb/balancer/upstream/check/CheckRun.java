@@ -1,0 +1,223 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.expr.facts.Payload;
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.model.CheckStep;
+import io.aplomb.balancer.model.HealthCheck;
+import io.aplomb.balancer.observability.trace.Trace;
+import io.aplomb.balancer.observability.trace.TraceSource.Event;
+import io.aplomb.balancer.transport.BlockingDialer;
+import io.aplomb.balancer.upstream.ProxyProtocol;
+import io.aplomb.balancer.upstream.check.CheckConnection.Ending;
+import io.aplomb.balancer.upstream.check.Conversation.Finding;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.base.Check;
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** One check from its connection to its result. Blocks; for a virtual thread of its own. */
+final class CheckRun {
+    private static final int MAX_PORT = 65_535;
+
+    private final CheckPlan plan;
+    private final CheckContext context;
+    private final BlockingDialer dialer;
+    private final @Nullable Trace trace;
+    private final long startNs = System.nanoTime();
+    private final boolean scripted;
+    private @Nullable CheckConnection connection;
+    private @Nullable Conversation conversation;
+
+    /** The result if no further step follows. */
+    private Finding last = new Finding(CheckStatus.UNKNOWN, 0, "");
+
+    /** The expectation that gave it, if one did. */
+    private CheckStep.@Nullable Expect met;
+
+    CheckRun(CheckPlan plan, CheckContext context, BlockingDialer dialer, @Nullable Trace trace) {
+        this.trace = trace;
+        this.plan = plan;
+        this.context = context;
+        this.dialer = dialer;
+        this.scripted = plan.check().kind() == HealthCheck.Kind.TCP;
+    }
+
+    CheckResult run() {
+        try {
+            steps(plan.check().steps());
+            Finding end = met == null ? last : told(met);
+            return new CheckResult(end.status(), end.code(), elapsedMs(), end.info());
+        } catch (CheckFailure failure) {
+            return new CheckResult(failure.status(), failure.code(), elapsedMs(), failure.info());
+        } finally {
+            disconnect();
+            context.variables().beginSession();
+        }
+    }
+
+    private void steps(List<CheckStep> steps) throws CheckFailure {
+        String comment = null;
+        int number = 0;
+        for (CheckStep step : steps) {
+            number++;
+            StepText text =
+                    new StepText(
+                            number, step.comment() == null ? comment : step.comment(), scripted);
+            try {
+                perform(step, text);
+            } finally {
+                trace(step, number);
+            }
+            if (!(step instanceof CheckStep.Expect)) {
+                comment = step instanceof CheckStep.Comment ? step.comment() : null;
+            }
+        }
+        conversation();
+    }
+
+    private void perform(CheckStep step, StepText text) throws CheckFailure {
+        switch (step) {
+            case CheckStep.Comment _ -> {}
+            case CheckStep.SetVariable set -> {
+                context.apply(set);
+                last = new Finding(last.status(), 0, last.info());
+            }
+            case CheckStep.Connect connect -> connect(connect, text);
+            case CheckStep.Send _, CheckStep.SendFormat _, CheckStep.HttpSend _ -> {
+                conversation().send(step);
+                met = null;
+                last = new Finding(CheckStatus.L7_OK, 0, text.success());
+            }
+            case CheckStep.Expect expect -> expect(expect, text);
+        }
+    }
+
+    private void trace(CheckStep step, int number) {
+        if (trace != null) {
+            Payload got = step instanceof CheckStep.Expect ? context.responsePayload() : null;
+            trace.report(
+                    Event.PROGRESS,
+                    Trace.Level.PROTO,
+                    new TracedCheck(
+                            context.server(),
+                            ", step %d after %dms".formatted(number, elapsedMs()),
+                            got == null
+                                    ? ""
+                                    : ", received: " + Octets.text(got.slice(0, got.length()))));
+        }
+    }
+
+    private void expect(CheckStep.Expect step, StepText text) throws CheckFailure {
+        Finding found;
+        try {
+            found = conversation().expect(step, text);
+        } catch (SocketTimeoutException late) {
+            throw new CheckFailure(
+                    Statuses.named(step.timeoutStatus(), CheckStatus.L7_TIMEOUT), text.place(step));
+        } catch (IOException broken) {
+            throw new CheckFailure(
+                    CheckStatus.SOCKET_ERROR, CheckConnection.words(broken) + text.place(step));
+        }
+        if (found.status().isFailure()) {
+            int code = context.integer(step.statusCode(), found.code());
+            String info = step.onError() == null ? found.info() : step.onError().render(context);
+            throw new CheckFailure(
+                    Statuses.named(step.errorStatus(), found.status()), code, text.commented(info));
+        }
+        last = found;
+        met = found.status() == CheckStatus.L7_OK_CONDITIONAL ? null : step;
+    }
+
+    /** Success in the words of the last expectation, which may read variables set after it. */
+    private Finding told(CheckStep.Expect step) {
+        return new Finding(
+                Statuses.named(step.okStatus(), last.status()),
+                context.integer(step.statusCode(), last.code()),
+                step.onSuccess() == null ? last.info() : step.onSuccess().render(context));
+    }
+
+    /** A script without a connect step connects to the server as it is configured. */
+    private Conversation conversation() throws CheckFailure {
+        if (conversation == null) {
+            connect(plan.usual(), new StepText(0, null, scripted));
+        }
+        return Check.present(conversation, "connection of a check");
+    }
+
+    private void connect(CheckStep.Connect step, StepText text) throws CheckFailure {
+        disconnect();
+        met = null;
+        CheckStep.Connect usual = step.defaults() ? plan.usual() : step;
+        boolean tls = step.tls() || usual.tls();
+        boolean sendProxy = step.sendProxy() || usual.sendProxy();
+        CheckConnection opened = newConnection(step, tls || sendProxy);
+        connection = opened;
+        try {
+            if (tls) {
+                opened.startTls(
+                        () -> begin(opened, sendProxy),
+                        plan.tlsContext().get(),
+                        step.sni() == null ? usual.sni() : step.sni(),
+                        step.alpn().isEmpty() ? usual.alpn() : step.alpn());
+            } else {
+                begin(opened, sendProxy);
+            }
+            conversation =
+                    plan.check().kind() == HealthCheck.Kind.HTTP
+                            ? new HttpConversation(
+                                    opened,
+                                    step.protocol() == null ? usual.protocol() : step.protocol(),
+                                    context,
+                                    plan)
+                            : new TcpConversation(opened, context, plan.bufferBytes());
+        } catch (CheckFailure failure) {
+            throw new CheckFailure(failure.status(), failure.info() + text.place(step));
+        }
+        last = new Finding(tls ? CheckStatus.L6_OK : CheckStatus.L4_OK, 0, text.success());
+    }
+
+    private CheckConnection newConnection(CheckStep.Connect step, boolean handshakes) {
+        int port = context.integer(step.computedPort(), step.port());
+        boolean silent =
+                !handshakes
+                        && plan.check().steps().stream()
+                                .allMatch(CheckStep.Connect.class::isInstance);
+        Ending reset = silent ? Ending.EARLY_RESET : Ending.RESET;
+        return new CheckConnection(
+                plan.targetFor(step.address(), port > MAX_PORT ? 0 : port),
+                plan.route()
+                        .forProbe(
+                                step.viaSocks4() || (step.defaults() && plan.usual().viaSocks4())),
+                step.linger() ? Ending.CLOSE : reset);
+    }
+
+    private void begin(CheckConnection opened, boolean sendProxy) throws CheckFailure {
+        opened.open(plan.connectTimeoutMs(), dialer);
+        context.connected(opened.facts());
+        opened.allow(plan.answerTimeoutMs());
+        if (sendProxy) {
+            boolean neverLocal =
+                    context.proxies().config().global().tuning().checks().neverSendLocal();
+            opened.send(ProxyProtocol.ofCheck(plan.proxyVersion(), opened.facts(), neverLocal));
+        }
+    }
+
+    private void disconnect() {
+        if (conversation != null) {
+            conversation.close();
+            conversation = null;
+        }
+        if (connection != null) {
+            connection.close();
+            connection = null;
+        }
+    }
+
+    private long elapsedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+    }
+}

@@ -1,0 +1,140 @@
+package io.aplomb.balancer.upstream.check;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A socket that connects at its first use. The keys for a hello of TLS take long to make in a young
+ * process, and a server that inspects hellos does not wait for them once it is connected.
+ */
+final class LateSocket extends Socket {
+
+    /** Makes the connection. */
+    interface Opening {
+        Socket open() throws CheckFailure;
+    }
+
+    private final Opening opening;
+    private final int port;
+    private @Nullable Socket opened;
+    private @Nullable CheckFailure failure;
+
+    LateSocket(int port, Opening opening) {
+        this.port = port;
+        this.opening = opening;
+    }
+
+    /** Why no connection was made, if that was tried. */
+    @Nullable CheckFailure failure() {
+        return failure;
+    }
+
+    private Socket connected() throws SocketException {
+        if (opened == null && failure == null) {
+            try {
+                opened = opening.open();
+            } catch (CheckFailure e) {
+                failure = e;
+            }
+        }
+        if (opened == null) {
+            throw new SocketException("not connected");
+        }
+        return opened;
+    }
+
+    @Override
+    public InputStream getInputStream() {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                return connected().getInputStream().read();
+            }
+
+            @Override
+            public int read(byte[] into, int offset, int length) throws IOException {
+                return connected().getInputStream().read(into, offset, length);
+            }
+
+            @Override
+            public int available() throws IOException {
+                return opened == null ? 0 : opened.getInputStream().available();
+            }
+        };
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int octet) throws IOException {
+                connected().getOutputStream().write(octet);
+            }
+
+            @Override
+            public void write(byte[] from, int offset, int length) throws IOException {
+                connected().getOutputStream().write(from, offset, length);
+            }
+        };
+    }
+
+    @Override
+    public boolean isConnected() {
+        return true;
+    }
+
+    @Override
+    public @Nullable InetAddress getInetAddress() {
+        return null;
+    }
+
+    @Override
+    public int getPort() {
+        return port;
+    }
+
+    @Override
+    public void setSoTimeout(int timeout) throws SocketException {
+        if (opened != null) {
+            opened.setSoTimeout(timeout);
+        }
+    }
+
+    @Override
+    public int getSoTimeout() throws SocketException {
+        return opened == null ? 0 : opened.getSoTimeout();
+    }
+
+    /** The JDK asks before it closes, and would open a descriptor for the answer. */
+    @Override
+    public int getSoLinger() {
+        return -1;
+    }
+
+    @Override
+    public void shutdownInput() throws IOException {
+        if (opened != null) {
+            opened.shutdownInput();
+        }
+    }
+
+    @Override
+    public void shutdownOutput() throws IOException {
+        if (opened != null) {
+            opened.shutdownOutput();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        super.close();
+        if (opened != null) {
+            opened.close();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.upstream.check.Conversation.Finding;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a BindResponse as far as its result code: RFC 4511 sections 4.1.1 and 4.2.2. Pure. */
+final class LdapAnswer {
+    private static final int SEQUENCE = 0x30;
+    private static final int INTEGER = 0x02;
+    private static final int BIND_RESPONSE = 0x61;
+    private static final int ENUMERATED = 0x0A;
+
+    private LdapAnswer() {}
+
+    /** Null while more has to come. */
+    static @Nullable Finding judge(ByteBuffer in) {
+        try {
+            boolean ldap =
+                    enters(in, SEQUENCE)
+                            && enters(in, INTEGER)
+                            && in.get() == 1
+                            && enters(in, BIND_RESPONSE)
+                            && enters(in, ENUMERATED);
+            if (!ldap) {
+                return new Finding(CheckStatus.L7_RESPONSE, 0, "Not LDAPv3 protocol");
+            }
+            int code = in.get() & 0xFF;
+            return code == 0
+                    ? new Finding(CheckStatus.L7_OK, 0, "Success")
+                    : new Finding(
+                            CheckStatus.L7_STATUS,
+                            code,
+                            "See RFC: http://tools.ietf.org/html/rfc4511#section-4.1.9");
+        } catch (BufferUnderflowException incomplete) {
+            return null;
+        }
+    }
+
+    /** Passes over a tag and its length, short or long (X.690 section 8.1.3). */
+    private static boolean enters(ByteBuffer in, int tag) {
+        if (in.get() != tag) {
+            return false;
+        }
+        byte length = in.get();
+        if (length < 0) {
+            in.get(new byte[length & 0x7F]);
+        }
+        return true;
+    }
+}

@@ -1,0 +1,182 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.HealthCheck;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.ProcessFlags;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code option external-check}: a program judges a server, by its exit code (manual 4.2
+ * "external-check command", which lists its arguments and variables).
+ */
+final class ProgramCheck {
+
+    private static final String NOT_USED = "NOT_USED";
+
+    /** What a process that cannot become the program ends with. */
+    private static final int NOT_STARTED = 255;
+
+    private final HealthCheck.Program program;
+    private final ServerRuntime server;
+    private final long timeoutMs;
+    private final boolean allowsSetuid;
+
+    ProgramCheck(
+            HealthCheck.Program program,
+            ServerRuntime server,
+            long timeoutMs,
+            boolean allowsSetuid) {
+        this.allowsSetuid = allowsSetuid;
+        this.program = program;
+        this.server = server;
+        this.timeoutMs = timeoutMs;
+    }
+
+    /** Runs the program and waits for its end. Blocks. */
+    CheckResult run() {
+        long startNs = System.nanoTime();
+        Process process;
+        try {
+            process = start();
+        } catch (IOException e) {
+            return new CheckResult(
+                    CheckStatus.PROCESS_ERROR, NOT_STARTED, 0, String.valueOf(e.getMessage()));
+        }
+        boolean ended = false;
+        try {
+            ended = process.waitFor(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            process.destroy();
+        }
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        if (!ended) {
+            return new CheckResult(CheckStatus.PROCESS_TIMEOUT, 0, tookMs, "");
+        }
+        int code = process.exitValue();
+        return new CheckResult(
+                code == 0 ? CheckStatus.PROCESS_OK : CheckStatus.PROCESS_ERROR, code, tookMs, "");
+    }
+
+    private Process start() throws IOException {
+        Place listener =
+                program.listener() == null
+                        ? new Place(NOT_USED, NOT_USED)
+                        : Place.of(program.listener(), NOT_USED);
+        Place place = Place.of(server.endpoint(), "");
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        located(), listener.address, listener.port, place.address, place.port);
+        builder.redirectInput(new File("/dev/null"));
+        builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.redirectError(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().clear();
+        builder.environment().putAll(variables(listener, place));
+        return allowsSetuid ? builder.start() : startUnprivileged(builder);
+    }
+
+    /** On a thread of its own: the flag cannot be taken back, and carriers are shared. */
+    private static Process startUnprivileged(ProcessBuilder builder) throws IOException {
+        CompletableFuture<Process> started = new CompletableFuture<>();
+        Runnable start =
+                () -> {
+                    try {
+                        ProcessFlags.forbidNewPrivileges();
+                        started.complete(builder.start());
+                    } catch (IOException | RuntimeException refused) {
+                        started.completeExceptionally(refused);
+                    }
+                };
+        Thread.ofPlatform().daemon().name("external-check").start(start);
+        try {
+            return started.join();
+        } catch (CompletionException failed) {
+            throw new IOException(started.exceptionNow().getMessage(), failed);
+        }
+    }
+
+    /** The JDK would look for the program in this process's own PATH. */
+    private String located() {
+        String command = program.command();
+        if (command.contains("/")) {
+            return command;
+        }
+        for (String directory : List.of(program.path().split(":"))) {
+            Path candidate = Path.of(directory, command);
+            if (Files.isExecutable(candidate) && !Files.isDirectory(candidate)) {
+                return candidate.toAbsolutePath().toString();
+            }
+        }
+        return "./" + command;
+    }
+
+    private Map<String, String> variables(Place listener, Place place) {
+        Proxy proxy = server.backendRuntime().config();
+        return Map.ofEntries(
+                Map.entry("PATH", program.path()),
+                Map.entry("HAPROXY_PROXY_NAME", proxy.name()),
+                Map.entry("HAPROXY_PROXY_ID", String.valueOf(proxy.id())),
+                Map.entry("HAPROXY_PROXY_ADDR", known(listener.address)),
+                Map.entry("HAPROXY_PROXY_PORT", known(listener.port)),
+                Map.entry("HAPROXY_SERVER_NAME", server.name()),
+                Map.entry("HAPROXY_SERVER_ID", String.valueOf(server.id())),
+                Map.entry("HAPROXY_SERVER_ADDR", place.address),
+                Map.entry("HAPROXY_SERVER_PORT", place.port),
+                Map.entry("HAPROXY_SERVER_MAXCONN", String.valueOf(server.maxConn())),
+                Map.entry("HAPROXY_SERVER_CURCONN", String.valueOf(server.sessions().current())),
+                Map.entry("HAPROXY_SERVER_SSL", server.config().tls() == null ? "0" : "1"),
+                Map.entry("HAPROXY_SERVER_PROTO", protocol(proxy)));
+    }
+
+    private static String known(String word) {
+        return word.equals(NOT_USED) ? "" : word;
+    }
+
+    private String protocol(Proxy proxy) {
+        if (proxy.mode() != Proxy.Mode.HTTP) {
+            return "tcp";
+        }
+        return switch (server.config().protocol()) {
+            case HTTP_1 -> "h1";
+            case HTTP_2 -> "h2";
+            case FAST_CGI -> "fcgi";
+        };
+    }
+
+    /** An address in two words. */
+    private record Place(String address, String port) {
+
+        /**
+         * Splits an endpoint.
+         *
+         * @param noPort said of those that have none
+         */
+        static Place of(EndpointSpec endpoint, String noPort) {
+            return switch (endpoint) {
+                case EndpointSpec.Inet(IpAddress address, int port) ->
+                        new Place(
+                                address == null ? "0.0.0.0" : address.toString(),
+                                String.valueOf(port));
+                case EndpointSpec.Host(String name, int port) ->
+                        new Place(name, String.valueOf(port));
+                case EndpointSpec.Unix(String path) -> new Place(path, noPort);
+                case EndpointSpec.AbstractUnix(String name) -> new Place(name, noPort);
+                case EndpointSpec.Descriptor _ -> new Place(endpoint.text(), noPort);
+            };
+        }
+    }
+}

@@ -1,0 +1,168 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.model.HealthCheck;
+import io.aplomb.balancer.model.ProcessLimits;
+import io.aplomb.balancer.model.ServerCheck;
+import io.aplomb.balancer.observability.trace.Trace;
+import io.aplomb.balancer.observability.trace.TraceSource.Event;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.state.TrafficObserver;
+import io.aplomb.balancer.tls.CheckTls;
+import io.aplomb.balancer.upstream.health.CheckResult;
+import io.aplomb.balancer.upstream.health.CheckStatus;
+import io.aplomb.balancer.upstream.health.HealthEffect;
+import io.aplomb.balancer.upstream.health.ServerHealth;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks one server again and again, and counts the errors of live traffic where {@code observe}
+ * asks for it: then the next check comes at {@code fastinter}.
+ */
+final class ServerMonitor implements TrafficObserver, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServerMonitor.class);
+
+    private final HealthChecks checks;
+    private final ServerRuntime server;
+    private final BackendRuntime backend;
+    private final ServerCheck settings;
+    private final Supplier<CheckTls> tlsContext;
+    private final int spreadPercent;
+    private final Repetition repetition = new Repetition(this::checkIfDue, this::delayMs);
+
+    ServerMonitor(
+            HealthChecks checks,
+            ServerRuntime server,
+            Supplier<CheckTls> tlsContext,
+            int spreadPercent) {
+        this.checks = checks;
+        this.server = server;
+        this.backend = server.backendRuntime();
+        this.settings = server.config().check();
+        this.tlsContext = tlsContext;
+        this.spreadPercent = spreadPercent;
+    }
+
+    void start(long delayMs) {
+        repetition.start("check " + backend.name() + "/" + server.name(), delayMs);
+    }
+
+    @Override
+    public void close() {
+        repetition.close();
+    }
+
+    private long delayMs() {
+        double random = ThreadLocalRandom.current().nextDouble();
+        return backend.read(server, health -> health.nextCheckDelayMs(spreadPercent, random));
+    }
+
+    private void checkIfDue() {
+        if (!backend.read(server, ServerHealth::isCheckDue)) {
+            return;
+        }
+        backend.read(
+                server,
+                health -> {
+                    health.checkStarted();
+                    return health;
+                });
+        CheckResult result = run();
+        Trace trace = checks.trace();
+        if (trace != null) {
+            boolean failed = result.status().isFailure();
+            trace.report(
+                    failed ? Event.ERROR : Event.END,
+                    failed ? Trace.Level.ERROR : Trace.Level.USER,
+                    new TracedCheck(server, result.logText(), ""));
+        }
+        if (!repetition.isClosed()) {
+            checks.change(server, health -> health.checkEnded(result, checks.nowMs()));
+        }
+    }
+
+    private CheckResult run() {
+        try {
+            HealthCheck.Program program = backend.part().check().program();
+            if (program != null) {
+                long timeoutMs = CheckTimes.of(server).connectMs();
+                ProcessLimits limits = checks.proxies().config().global().process().limits();
+                return new ProgramCheck(program, server, timeoutMs, limits.allowsSetuid()).run();
+            }
+            int bufferBytes = checks.proxies().config().global().tuning().bufferSizeBytes();
+            CheckPlan.Setting setting =
+                    new CheckPlan.Setting(tlsContext, bufferBytes, checks.process().nodeName());
+            CheckPlan plan = CheckPlan.of(server, setting);
+            CheckContext context = new CheckContext(server, checks);
+            return new CheckRun(plan, context, checks.dialer(), checks.trace()).run();
+        } catch (RuntimeException bug) {
+            // A check that breaks must not leave its server unchecked for ever.
+            LOG.error("check of {}/{} failed", backend.name(), server.name(), bug);
+            return new CheckResult(CheckStatus.SOCKET_ERROR, 0, -1, String.valueOf(bug));
+        }
+    }
+
+    // Live traffic: event loops call these.
+
+    @Override
+    public void connected() {
+        if (settings.observe() == ServerCheck.Observe.LAYER4) {
+            succeeded();
+        }
+    }
+
+    @Override
+    public void connectionFailed() {
+        if (settings.observe() != ServerCheck.Observe.NONE) {
+            failed("L4 unsuccessful connection");
+        }
+    }
+
+    @Override
+    public void answered(int status) {
+        if (settings.observe() != ServerCheck.Observe.LAYER7) {
+            return;
+        }
+        // Manual 5.2 "observe": 100-499, 501 and 505 are good answers.
+        boolean good = status >= 100 && (status < 500 || status == 501 || status == 505);
+        if (good) {
+            succeeded();
+        } else {
+            failed("Wrong http response");
+        }
+    }
+
+    @Override
+    public void answerFailed(String cause) {
+        if (settings.observe() == ServerCheck.Observe.LAYER7) {
+            failed(cause);
+        }
+    }
+
+    private void succeeded() {
+        backend.read(
+                server,
+                health -> {
+                    health.trafficSucceeded();
+                    return health;
+                });
+    }
+
+    private void failed(String cause) {
+        checks.observed(
+                server,
+                health -> {
+                    long reached = health.errorLimitsReached();
+                    List<HealthEffect> effects = health.trafficFailed(cause, checks.nowMs());
+                    if (health.errorLimitsReached() > reached && settings.fastInterMs() > 0) {
+                        repetition.within(settings.fastInterMs());
+                    }
+                    return effects;
+                });
+    }
+}

@@ -1,0 +1,84 @@
+package io.aplomb.balancer.upstream.check;
+
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.balancer.model.CheckStep;
+import io.aplomb.balancer.model.CheckStep.Expectation;
+import io.aplomb.base.Bytes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How results name the step they come from, in HAProxy's words.
+ *
+ * @param number from 1; 0 for the connection that a script without {@code connect} begins with
+ * @param scripted whether the steps are {@code tcp-check} rules; others are seldom named
+ */
+record StepText(int number, @Nullable String comment, boolean scripted) {
+    /** Where the connection failed or the time ran out. */
+    String place(CheckStep step) {
+        if (!scripted) {
+            return "";
+        }
+        if (number == 0) {
+            return " at initial connection step of tcp-check";
+        }
+        String what =
+                switch (step) {
+                    case CheckStep.Connect to ->
+                            to.port() > 0 ? "connect port " + to.port() : "connect";
+                    case CheckStep.Expect expect ->
+                            "expect " + kind(expect.expectation()) + operand(expect.expectation());
+                    default -> "send";
+                };
+        return " at step %d of tcp-check (%s)%s".formatted(number, what, quotedComment());
+    }
+
+    String mismatch(CheckStep.Expect step) {
+        if (!scripted) {
+            return "";
+        }
+        Expectation wanted = step.expectation();
+        return "TCPCHK %s content%s at step %d"
+                .formatted(
+                        step.negated() ? "matched unwanted" : "did not match",
+                        wanted instanceof Expectation.Text
+                                ? operand(wanted)
+                                : " (" + kind(wanted) + ")",
+                        number);
+    }
+
+    String empty() {
+        return "TCPCHK got an empty response at step " + number + quotedComment();
+    }
+
+    String success() {
+        return scripted && number > 0 ? "(tcp-check)" : "";
+    }
+
+    String commented(String info) {
+        return comment == null ? info : info + " comment: " + comment;
+    }
+
+    private String quotedComment() {
+        return comment == null ? "" : " comment: '" + comment + "'";
+    }
+
+    private static String kind(Expectation expectation) {
+        return switch (expectation) {
+            case Expectation.Text _ -> "string";
+            case Expectation.TextPattern _ -> "regex";
+            case Expectation.TextFormat _ -> "log-format string";
+            case Expectation.Octets _ -> "binary";
+            case Expectation.OctetsPattern _ -> "binary regex";
+            case Expectation.OctetsFormat _ -> "log-format binary";
+            default -> throw new IllegalArgumentException("no tcp-check rule: " + expectation);
+        };
+    }
+
+    private static String operand(Expectation expectation) {
+        return switch (expectation) {
+            case Expectation.Text(Bytes text) -> " '" + Octets.text(text.toArray()) + "'";
+            case Expectation.Octets(Bytes octets) -> " '" + Octets.text(octets.toArray()) + "'";
+            default -> "";
+        };
+    }
+}

@@ -1,0 +1,45 @@
+package io.aplomb.balancer.upstream.dns;
+
+import io.aplomb.balancer.model.Resolvers;
+import io.aplomb.base.net.IpAddress;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Asks a {@code resolvers} section once, for a thread that may wait. */
+public final class BlockingLookup {
+
+    private BlockingLookup() {}
+
+    /** All addresses of a host, of both families; none when the section's timeouts are over. */
+    public static List<IpAddress> addresses(Resolvers section, String host) {
+        EventLoopGroup group =
+                new MultiThreadIoEventLoopGroup(
+                        1, new DefaultThreadFactory("lookup", true), NioIoHandler.newFactory());
+        EventLoop loop = group.next();
+        List<IpAddress> addresses = new ArrayList<>();
+        try (Inquirer inquirer = new Inquirer(section, NameServerFigures.of(section), loop)) {
+            for (Question.Type type : List.of(Question.Type.A, Question.Type.AAAA)) {
+                CompletableFuture<Answer> answer = new CompletableFuture<>();
+                loop.execute(
+                        () ->
+                                inquirer.ask(
+                                        new Question(host, type),
+                                        (heard, _) -> answer.complete(heard)));
+                if (!section.nameServers().isEmpty()
+                        && answer.join() instanceof Answer.Records(List<Found> records)) {
+                    records.forEach(found -> addresses.add(((Found.Address) found).address()));
+                }
+            }
+        } finally {
+            var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+        return addresses;
+    }
+}

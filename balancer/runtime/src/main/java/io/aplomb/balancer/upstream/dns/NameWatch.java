@@ -1,0 +1,139 @@
+package io.aplomb.balancer.upstream.dns;
+
+import io.aplomb.balancer.model.Resolvers;
+import io.aplomb.balancer.model.ServerName;
+import io.aplomb.balancer.observability.stats.ServerControl;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.base.Check;
+import io.aplomb.base.net.IpAddress;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks the names of servers up as long as a configuration is in force, on a thread of its own, and
+ * moves the servers after them. Its methods may be called from any thread.
+ */
+public final class NameWatch implements AutoCloseable {
+
+    private final @Nullable EventLoopGroup group;
+    private final Map<Resolvers, SectionWatch> sections = new LinkedHashMap<>();
+
+    private final Map<Resolvers, List<NameServerFigures>> figures = new LinkedHashMap<>();
+
+    /** Who shares addresses: the servers of a backend with the same name. */
+    private record Family(String backend, String name, Resolvers resolvers) {}
+
+    private NameWatch(
+            RunningProxies proxies,
+            ServerControl control,
+            Map<Resolvers, List<NameServerFigures>> counted) {
+        Map<Resolvers, List<ServerFamily>> families = families(proxies, control);
+        RuleSections.in(proxies.config())
+                .forEach(section -> families.computeIfAbsent(section, _ -> new ArrayList<>()));
+        Stream.concat(proxies.config().resolvers().stream(), families.keySet().stream())
+                .forEach(
+                        section ->
+                                figures.put(
+                                        section,
+                                        counted.getOrDefault(
+                                                section, NameServerFigures.of(section))));
+        if (families.isEmpty()) {
+            group = null;
+            return;
+        }
+        group =
+                new MultiThreadIoEventLoopGroup(
+                        1, new DefaultThreadFactory("names", true), NioIoHandler.newFactory());
+        EventLoop loop = group.next();
+        families.forEach(
+                (section, members) ->
+                        sections.put(
+                                section,
+                                new SectionWatch(
+                                        section,
+                                        Check.present(figures.get(section), "figures"),
+                                        loop,
+                                        members,
+                                        control::nowMs)));
+        sections.values().forEach(SectionWatch::start);
+    }
+
+    /**
+     * Begins to ask, if any server or rule has {@code resolvers}.
+     *
+     * @param former whose counters go on, for sections that are the same
+     */
+    public static NameWatch start(
+            RunningProxies proxies, ServerControl control, @Nullable NameWatch former) {
+        return new NameWatch(proxies, control, former == null ? Map.of() : former.figures);
+    }
+
+    private static Map<Resolvers, List<ServerFamily>> families(
+            RunningProxies proxies, ServerControl control) {
+        Map<Family, List<ServerRuntime>> members = new LinkedHashMap<>();
+        for (BackendRuntime backend : proxies.backends()) {
+            for (ServerRuntime server : backend.servers()) {
+                ServerName naming = server.config().naming();
+                String name = server.hostName();
+                if (naming != null && naming.resolvers() != null && name != null) {
+                    Family family = new Family(backend.name(), name, naming.resolvers());
+                    members.computeIfAbsent(family, _ -> new ArrayList<>()).add(server);
+                }
+            }
+        }
+        Map<Resolvers, List<ServerFamily>> bySection = new LinkedHashMap<>();
+        members.forEach(
+                (family, servers) ->
+                        bySection
+                                .computeIfAbsent(family.resolvers(), _ -> new ArrayList<>())
+                                .add(new ServerFamily(family.name(), servers, control)));
+        return bySection;
+    }
+
+    /**
+     * Asks for the address of a host.
+     *
+     * @param section of a rule of the configuration
+     * @param then hears it, or null when there is none; on another thread
+     */
+    public void lookUp(
+            Resolvers section, String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
+        SectionWatch watch = sections.get(section);
+        if (watch == null) {
+            // A request that began before a reload asks for what is not there any more.
+            then.accept(null);
+        } else {
+            watch.lookUp(host, v4First, then);
+        }
+    }
+
+    /** The sections, with their name servers. */
+    public Map<String, List<NameServerFigures>> figures() {
+        Map<String, List<NameServerFigures>> all = new LinkedHashMap<>();
+        figures.forEach((section, servers) -> all.put(section.name(), servers));
+        return all;
+    }
+
+    /** Asks no more; returns at once. */
+    @Override
+    public void close() {
+        if (group != null && !group.isShuttingDown()) {
+            sections.values().forEach(SectionWatch::close);
+            Future<?> _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+}

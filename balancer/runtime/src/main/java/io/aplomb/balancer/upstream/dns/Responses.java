@@ -1,0 +1,102 @@
+package io.aplomb.balancer.upstream.dns;
+
+import io.aplomb.balancer.upstream.dns.Answer.Problem;
+import io.aplomb.base.net.IpAddress;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.CorruptedFrameException;
+import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
+import io.netty.handler.codec.dns.DnsRawRecord;
+import io.netty.handler.codec.dns.DnsResponse;
+import io.netty.handler.codec.dns.DnsResponseCode;
+import io.netty.handler.codec.dns.DnsSection;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads what name servers say. */
+final class Responses {
+
+    private static final int V4_OCTETS = 4;
+    private static final int V6_OCTETS = 16;
+
+    /** Priority, weight and port of an SRV record (RFC 2782). */
+    private static final int SERVICE_OCTETS = 6;
+
+    private Responses() {}
+
+    static Answer read(DnsResponse response, Question.Type wanted) {
+        DnsResponseCode code = response.code();
+        if (code.equals(DnsResponseCode.NXDOMAIN)) {
+            return new Answer.Failure(Problem.ABSENT);
+        }
+        if (code.equals(DnsResponseCode.REFUSED)) {
+            return new Answer.Failure(Problem.REFUSED);
+        }
+        List<Found> found = new ArrayList<>();
+        for (int i = 0; i < response.count(DnsSection.ANSWER); i++) {
+            if (response.recordAt(DnsSection.ANSWER, i) instanceof DnsRawRecord record
+                    && record.type().name().equals(wanted.name())) {
+                add(record.content().duplicate(), wanted, response, found);
+            }
+        }
+        if (found.isEmpty()) {
+            return new Answer.Failure(
+                    code.equals(DnsResponseCode.NOERROR) ? Problem.EMPTY : Problem.OTHER);
+        }
+        return new Answer.Records(found);
+    }
+
+    /** A record that cannot be read is none. */
+    private static void add(
+            ByteBuf content, Question.Type type, DnsResponse response, List<Found> found) {
+        int length = content.readableBytes();
+        boolean whole =
+                switch (type) {
+                    case A -> length == V4_OCTETS;
+                    case AAAA -> length == V6_OCTETS;
+                    case SRV -> length > SERVICE_OCTETS;
+                };
+        if (!whole) {
+            return;
+        }
+        if (type != Question.Type.SRV) {
+            found.add(new Found.Address(IpAddress.ofBytes(ByteBufUtil.getBytes(content))));
+            return;
+        }
+        content.skipBytes(Short.BYTES);
+        int weight = content.readUnsignedShort();
+        int port = content.readUnsignedShort();
+        try {
+            String target = DefaultDnsRecordDecoder.decodeName(content);
+            // RFC 2782: a single dot says that the service is not offered. The name goes
+            // into logs and state files, so it has to be one.
+            if (target.matches("[\\w-][\\w.-]*")) {
+                found.add(
+                        new Found.Service(
+                                target.replaceFirst("\\.$", ""),
+                                port,
+                                weight,
+                                additional(response, target)));
+            }
+        } catch (CorruptedFrameException unreadable) {
+            // As if it were not there.
+        }
+    }
+
+    /** RFC 2782 urges name servers to send the addresses of targets along. */
+    private static List<IpAddress> additional(DnsResponse response, String target) {
+        List<Found> found = new ArrayList<>();
+        for (int i = 0; i < response.count(DnsSection.ADDITIONAL); i++) {
+            if (response.recordAt(DnsSection.ADDITIONAL, i) instanceof DnsRawRecord record
+                    && record.name().equalsIgnoreCase(target)
+                    && record.type().name().matches("A|AAAA")) {
+                add(
+                        record.content().duplicate(),
+                        Question.Type.valueOf(record.type().name()),
+                        response,
+                        found);
+            }
+        }
+        return found.stream().map(each -> ((Found.Address) each).address()).toList();
+    }
+}

@@ -1,0 +1,104 @@
+package io.aplomb.balancer.upstream.dns;
+
+import io.aplomb.balancer.model.Resolvers;
+import io.aplomb.base.net.IpAddress;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Asks for the names that are looked up by one {@code resolvers} section, on its event loop. */
+final class SectionWatch implements AutoCloseable {
+
+    private final Resolvers section;
+    private final EventLoop loop;
+    private final List<ServerFamily> families;
+    private final LongSupplier nowMs;
+    private final Inquirer inquirer;
+    private final KnownNames names;
+    private final HostLookups lookups;
+    private final Set<Question> open = new HashSet<>();
+    private volatile boolean closed;
+
+    SectionWatch(
+            Resolvers section,
+            List<NameServerFigures> servers,
+            EventLoop loop,
+            List<ServerFamily> families,
+            LongSupplier nowMs) {
+        this.section = section;
+        this.loop = loop;
+        this.families = List.copyOf(families);
+        this.nowMs = nowMs;
+        this.inquirer = new Inquirer(section, servers, loop);
+        this.names = new KnownNames(section.hold());
+        this.lookups = new HostLookups(inquirer, section.hold().validMs(), nowMs);
+        families.forEach(family -> names.want(family.name(), family.liking()));
+    }
+
+    /** Begins to ask for the names of servers. */
+    void start() {
+        if (families.isEmpty()) {
+            return;
+        }
+        Future<?> _ =
+                loop.scheduleAtFixedRate(
+                        this::askAll, 0, section.resolveMs(), TimeUnit.MILLISECONDS);
+    }
+
+    /** The address of a host, or null when there is none, once it is known; from any thread. */
+    void lookUp(String host, boolean v4First, Consumer<@Nullable IpAddress> then) {
+        try {
+            loop.execute(
+                    () -> {
+                        if (closed) {
+                            then.accept(null);
+                        } else {
+                            lookups.find(host, v4First, then);
+                        }
+                    });
+        } catch (RejectedExecutionException stopped) {
+            then.accept(null);
+        }
+    }
+
+    private void askAll() {
+        names.questions(nowMs.getAsLong()).forEach(this::ask);
+    }
+
+    private void ask(Question question) {
+        if (!closed && open.add(question)) {
+            inquirer.ask(question, (answer, from) -> hear(question, answer, from));
+        }
+    }
+
+    private void hear(Question question, Answer answer, NameServerFigures from) {
+        open.remove(question);
+        if (closed) {
+            return;
+        }
+        long now = nowMs.getAsLong();
+        Set<Question> before = names.questions(now);
+        names.hear(question, answer, now);
+        for (Question each : names.questions(now)) {
+            if (!before.contains(each)) {
+                ask(each);
+            }
+        }
+        families.forEach(family -> family.follow(names, from, now));
+    }
+
+    /** What is still on its way is not listened to. */
+    @Override
+    public void close() {
+        closed = true;
+        loop.execute(lookups::abandon);
+        loop.execute(inquirer::close);
+    }
+}

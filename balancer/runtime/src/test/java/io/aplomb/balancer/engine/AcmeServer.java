@@ -1,0 +1,115 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Pebble, the test authority of Let's Encrypt, on ports of its own, with a name server for which
+ * every name is this machine.
+ */
+final class AcmeServer implements AutoCloseable {
+
+    private final int port = Ports.free();
+    private final Process names;
+    private final Process authority;
+
+    /**
+     * @param folder for its configuration
+     * @param httpPort where it asks for tokens
+     * @param tlsPort where it asks for the certificate of a challenge
+     */
+    AcmeServer(Path folder, int httpPort, int tlsPort) throws Exception {
+        int namePort = Ports.free();
+        String certificate = ServerUnderTest.certificate("self-pkcs8.pem");
+        Path config = folder.resolve("pebble.json");
+        Files.writeString(
+                config,
+                """
+                {"pebble": {"listenAddress": "127.0.0.1:%d", "managementListenAddress": "127.0.0.1:0",
+                  "certificate": "%s", "privateKey": "%s", "httpPort": %d, "tlsPort": %d}}
+                """
+                        .formatted(port, certificate, certificate, httpPort, tlsPort));
+        this.names =
+                start(
+                        folder,
+                        "pebble-challtestsrv",
+                        List.of(
+                                "-defaultIPv6",
+                                "",
+                                "-dns01",
+                                "127.0.0.1:" + namePort,
+                                "-http01",
+                                "",
+                                "-https01",
+                                "",
+                                "-tlsalpn01",
+                                "",
+                                "-management",
+                                "127.0.0.1:0"));
+        this.authority =
+                start(
+                        folder,
+                        "pebble",
+                        List.of(
+                                "-config",
+                                config.toString(),
+                                "-dnsserver",
+                                "127.0.0.1:" + namePort));
+        awaitPort(names, namePort);
+        awaitPort(authority, port);
+    }
+
+    private static Process start(Path folder, String program, List<String> arguments)
+            throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(RequiredTool.path(program).toString());
+        builder.command().addAll(arguments);
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "PEBBLE_VA_NOSLEEP",
+                                "1",
+                                "PEBBLE_WFE_NONCEREJECT",
+                                "0",
+                                "PEBBLE_AUTHZREUSE",
+                                "100"));
+        return builder.redirectErrorStream(true)
+                .redirectOutput(folder.resolve(program + ".log").toFile())
+                .start();
+    }
+
+    private static void awaitPort(Process process, int port) throws Exception {
+        Patience.await(
+                "port " + port, () -> !process.isAlive() || answers(port), process::toString);
+    }
+
+    private static boolean answers(int port) {
+        try (Socket _ = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    String directory() {
+        return "https://localhost:" + port + "/dir";
+    }
+
+    /** Whom its own certificate is of. */
+    static String trust() {
+        return ServerUnderTest.certificate("self-pkcs8.pem");
+    }
+
+    @Override
+    public void close() {
+        authority.destroyForcibly();
+        names.destroyForcibly();
+    }
+}

@@ -1,0 +1,189 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.upstream.dns.SmallNameServer;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Certificates that an authority gives out, from the first one on. */
+@Timeout(120)
+class AcmeTest {
+
+    @TempDir private Path folder;
+    private final int httpPort = Ports.free();
+    private final int tlsPort = Ports.free();
+
+    @Test
+    void certificateThatIsNotThere_isAskedFor_kept_andRenewed() throws Exception {
+        Path file = folder.resolve("site.pem");
+        try (AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort);
+                ServerUnderTest running = ServerUnderTest.start(config(authority.directory()))) {
+            awaitIssued();
+            X509Certificate first = shown();
+            assertThat(first.getSubjectAlternativeNames())
+                    .extracting(name -> String.valueOf(name.get(1)))
+                    .containsExactlyInAnyOrder("www.example.test", "example.test");
+            assertThat(Files.readString(file)).contains("PRIVATE KEY");
+            for (Path secret : new Path[] {file, folder.resolve("account.key")}) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)))
+                        .isEqualTo("rw-------");
+            }
+            awaitStatus(running, "Scheduled");
+            String status = running.server().command("acme status");
+            assertThat(status.lines().toList().get(1)).startsWith(file + "\tlab\tScheduled\t20");
+
+            assertThat(running.server().command("acme renew " + file)).isEmpty();
+            assertThat(awaitOther(first).getSerialNumber()).isNotEqualTo(first.getSerialNumber());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http-01", "tls-alpn-01"})
+    void reload_whileTheAuthorityCalls_letsTheOrderGoOn(String challenge) throws Exception {
+        boolean byHttp = challenge.equals("http-01");
+        int gatePort = Ports.free();
+        String holding =
+                """
+                listen gate
+                    mode tcp
+                    bind 127.0.0.1:%d
+                    option hold 1m
+                    server s 127.0.0.1:%d disabled
+                """
+                        .formatted(gatePort, byHttp ? httpPort : tlsPort);
+        try (var gate = ServerUnderTest.start(holding);
+                var authority =
+                        new AcmeServer(folder, byHttp ? gatePort : 1, byHttp ? 1 : gatePort)) {
+            String config =
+                    config(authority.directory())
+                            .replace(",example.test", "")
+                            .replace("contact ops@example.test", "challenge " + challenge);
+            try (var running = ServerUnderTest.start(config)) {
+                var callers =
+                        gate.server().engine().proxies().backends().iterator().next().sessions();
+                Patience.await(
+                        "the authority's call", () -> callers.current() > 0, () -> "none came");
+
+                running.reload(config);
+                gate.server().command("enable server gate/s");
+
+                awaitIssued();
+                assertThat(folder.resolve("pebble.log")).content().containsOnlyOnce("Added order");
+            }
+        }
+    }
+
+    @Test
+    void renewalThatFails_leavesTheCertificate_andIsTriedAgainLater() throws Exception {
+        Path file = folder.resolve("site.pem");
+        Files.copy(
+                Path.of(ServerUnderTest.certificate("site-pkcs1.pem")),
+                file,
+                StandardCopyOption.REPLACE_EXISTING);
+        String nobody = "https://localhost:" + Ports.free() + "/dir";
+        try (ServerUnderTest running =
+                ServerUnderTest.start(config(nobody).replace(",example.test", ""))) {
+            assertThat(running.server().command("acme status")).contains("Scheduled\t2126-");
+            running.server().command("acme renew " + file);
+            awaitStatus(running, "\t0d 0h0[45]m");
+            assertThat(shown().getSubjectX500Principal().getName())
+                    .isEqualTo("CN=www.example.test");
+
+            running.reload(config(nobody).replace(",example.test", ""));
+            assertThat(running.server().command("acme status")).containsPattern("\t0d 0h0[1-5]m");
+
+            // A name that the certificate lacks is asked for at once.
+            running.reload(config(nobody));
+            awaitStatus(running, "\t0d 0h0[45]m");
+        }
+    }
+
+    @Test
+    void directory_knownOnlyToTheResolvers_isReachedWithoutVerification() throws Exception {
+        try (SmallNameServer names = SmallNameServer.start();
+                AcmeServer authority = new AcmeServer(folder, httpPort, tlsPort)) {
+            names.host("ca.example.test", "127.0.0.1");
+            String config =
+                    config(authority.directory().replace("localhost", "ca.example.test"))
+                            + """
+    global
+        httpclient.ssl.verify none
+        httpclient.resolvers.id own
+    resolvers own
+        nameserver n 127.0.0.1:%d
+        timeout retry 10s
+    """
+                                    .formatted(names.port());
+            try (ServerUnderTest _ = ServerUnderTest.start(config)) {
+                awaitIssued();
+            }
+        }
+    }
+
+    private void awaitIssued() throws Exception {
+        Patience.await(
+                "a certificate of the authority",
+                () -> shown().getIssuerX500Principal().getName().contains("Pebble"),
+                () -> "the temporary one is still shown");
+    }
+
+    private String config(String directory) {
+        return ServerUnderTest.global("httpclient.ssl.ca-file " + AcmeServer.trust())
+                + """
+                acme lab
+                    directory %1$s
+                    account-key %2$s/account.key
+                    contact ops@example.test
+                crt-store
+                    load crt %2$s/site.pem acme lab domains www.example.test,example.test
+                frontend f
+                    bind 127.0.0.1:%3$d
+                    bind 127.0.0.1:%4$d ssl crt %2$s/site.pem
+                    http-request redirect scheme https unless { ssl_fc }
+                """
+                        .formatted(directory, folder, httpPort, tlsPort);
+    }
+
+    private static void awaitStatus(ServerUnderTest running, String pattern) throws Exception {
+        Pattern wanted = Pattern.compile(pattern);
+        Supplier<String> status = () -> running.server().command("acme status");
+        Patience.await(pattern, () -> wanted.matcher(status.get()).find(), status);
+    }
+
+    /** What clients are shown once it is of the authority and not this one. */
+    private X509Certificate awaitOther(X509Certificate before) throws Exception {
+        Patience.await("another certificate", () -> !shown().equals(before), before::toString);
+        awaitIssued();
+        return shown();
+    }
+
+    private X509Certificate shown() throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), new SecureRandom());
+        try (SSLSocket socket =
+                (SSLSocket)
+                        context.getSocketFactory()
+                                .createSocket(InetAddress.getLoopbackAddress(), tlsPort)) {
+            return (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        }
+    }
+}

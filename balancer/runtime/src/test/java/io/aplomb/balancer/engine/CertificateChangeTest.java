@@ -1,0 +1,125 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Ports;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Certificates that change under a running load balancer, as clients see it. */
+@Timeout(120)
+class CertificateChangeTest {
+
+    private static final int PATIENCE_MS = 30_000;
+    private static final long PAUSE_NS = 50_000_000;
+    private static final String SITE = "CN=www.example.test";
+    private static final String OTHER = "CN=other.example.test";
+
+    @TempDir private Path folder;
+    private final int port = Ports.free();
+    private Path site = Path.of("");
+
+    @BeforeEach
+    void placeCertificate() throws IOException {
+        site = folder.resolve("site.pem");
+        Files.writeString(site, pem("site-pkcs1.pem"));
+    }
+
+    @Test
+    void commit_leavesConnectionsAlone_andServesNewOnesWithTheNewCertificate() throws Exception {
+        try (ServerUnderTest running = ServerUnderTest.start(config());
+                SSLSocket old = connect("www.example.test")) {
+            assertThat(shownOn(old)).isEqualTo(SITE);
+            run(running, "set ssl cert " + site + " <<\n" + pem("other-sec1.pem"));
+            assertThat(run(running, "commit ssl cert " + site)).contains("Success!");
+
+            assertThat(shown("www.example.test")).isEqualTo(OTHER);
+            assertThat(ask(old)).startsWith("HTTP/1.1 200");
+        }
+    }
+
+    @Test
+    void renewedFile_isServedWithoutAReload() throws Exception {
+        try (ServerUnderTest _ = ServerUnderTest.start(config())) {
+            assertThat(shown("www.example.test")).isEqualTo(SITE);
+            Path renewed = folder.resolve("renewed");
+            Files.writeString(renewed, pem("other-sec1.pem"));
+            Files.move(renewed, site, StandardCopyOption.ATOMIC_MOVE);
+            while (!shown("www.example.test").equals(OTHER)) {
+                LockSupport.parkNanos(PAUSE_NS);
+            }
+        }
+    }
+
+    private static String run(ServerUnderTest running, String command) {
+        return running.server().command(command);
+    }
+
+    private String config() {
+        return """
+        frontend f
+            bind 127.0.0.1:%d ssl crt %s
+            http-request return status 200
+        """
+                .formatted(port, site);
+    }
+
+    private static String pem(String name) throws IOException {
+        return Files.readString(Path.of(ServerUnderTest.certificate(name)));
+    }
+
+    private String shown(String serverName) throws Exception {
+        try (SSLSocket socket = connect(serverName)) {
+            return shownOn(socket);
+        }
+    }
+
+    private static String shownOn(SSLSocket socket) throws IOException {
+        return socket.getSession().getPeerPrincipal().getName();
+    }
+
+    private SSLSocket connect(String serverName) throws Exception {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), new SecureRandom());
+        SSLSocket socket =
+                (SSLSocket)
+                        context.getSocketFactory()
+                                .createSocket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(PATIENCE_MS);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(serverName)));
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    /** The status line of one answer. */
+    private static String ask(SSLSocket socket) throws IOException {
+        socket.getOutputStream()
+                .write("GET / HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+        StringBuilder line = new StringBuilder();
+        for (int octet = socket.getInputStream().read();
+                octet >= 0 && octet != '\n';
+                octet = socket.getInputStream().read()) {
+            line.append((char) octet);
+        }
+        return line.toString();
+    }
+}

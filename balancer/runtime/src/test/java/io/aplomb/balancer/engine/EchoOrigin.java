@@ -1,0 +1,56 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.Wire;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * A server that answers with the body it got, or without one with {@link #PAGE}; it can play dead.
+ */
+final class EchoOrigin implements AutoCloseable {
+    /** Longer than a window of HTTP/2, and no part like another. */
+    static final String PAGE =
+            IntStream.range(0, 16_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+
+    private final ScriptedServer server = ScriptedServer.running(this::serve);
+    private final AtomicInteger deaths = new AtomicInteger();
+    private volatile boolean dying;
+
+    int port() {
+        return server.port();
+    }
+
+    /** While it is, it resets its connections, in turn before and in the middle of an answer. */
+    void dying(boolean now) {
+        dying = now;
+    }
+
+    private void serve(Wire wire) {
+        while (true) {
+            String[] request = wire.readMessage().split("\r\n\r\n", 2);
+            String body = request[1].isEmpty() ? PAGE : request[1];
+            String framing =
+                    request[0].toLowerCase(Locale.ROOT).contains("chunked")
+                            ? "transfer-encoding: chunked"
+                            : "content-length: " + body.length();
+            String answer =
+                    "HTTP/1.1 200 OK\r\ncontent-type: text/plain\r\ncache-control: max-age=60\r\n"
+                            + framing
+                            + "\r\n\r\n"
+                            + body;
+            if (dying) {
+                wire.send(answer.substring(0, deaths.incrementAndGet() % 2 * answer.length() / 2))
+                        .reset();
+            }
+            wire.send(answer);
+        }
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}

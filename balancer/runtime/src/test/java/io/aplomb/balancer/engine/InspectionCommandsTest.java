@@ -1,0 +1,41 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.ScriptedServer;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Commands whose answers are this program's own; cli-settings.vtc has those shared with HAProxy.
+ */
+class InspectionCommandsTest {
+    @Test
+    void showErrors_junkResponse_isKeptOverAReload() throws Exception {
+        try (var origin = ScriptedServer.answering("junk\1\r\n\r\n");
+                var proxy = new SteeredServer("server a " + SteeredServer.address(origin))) {
+            assertThat(proxy.get("/")).startsWith("HTTP/1.1 502");
+            proxy.reload("");
+            assertThat(proxy.command("show errors be"))
+                    .contains(
+                            "backend be (#2): invalid response",
+                            "server a (#1), event #0",
+                            "00000  junk\\x01\\r\\n");
+            assertThat(proxy.command("show errors be request; show errors fe"))
+                    .doesNotContain("junk");
+        }
+    }
+
+    @Test
+    void insides_areThoseOfThisProcess_orAdvice() throws Exception {
+        try (var proxy = new SteeredServer("")) {
+            assertThat(proxy.command("show fd")).contains("socket:[");
+            assertThat(proxy.command("show libs")).contains("libjvm");
+            assertThat(proxy.command("show threads")).contains("housekeeping");
+            assertThat(proxy.command("show activity")).contains("housekeeping: cpu_ms=");
+            assertThat(proxy.command("show pools")).contains("Pool direct");
+            assertThat(proxy.command("set profiling memory on")).contains("JFR.start");
+            proxy.server().startupLogs("a warning\n");
+            assertThat(proxy.command("show startup-logs")).isEqualTo("a warning");
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.testkit.Patience;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.util.ResourceLeakDetector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+
+/** Finds buffers and sockets that this process takes from now on and does not give back. */
+final class LeakWatch implements AutoCloseable {
+    private static final String MARKER = "marker of the leak watch";
+
+    private final ResourceLeakDetector.Level formerLevel = ResourceLeakDetector.getLevel();
+    private final Logger log = Logger.getLogger(ResourceLeakDetector.class.getName());
+    private final List<String> reports = new CopyOnWriteArrayList<>();
+    private final Set<String> formerDescriptors;
+
+    LeakWatch() throws Exception {
+        // Or the markers would be printed as leaks.
+        log.setUseParentHandlers(false);
+        ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
+        ByteBufUtil.setLeakListener((_, records) -> reports.add(records));
+        // Those of earlier tests.
+        leakedBuffers();
+        reports.clear();
+        formerDescriptors = descriptors();
+    }
+
+    /**
+     * Where each lost buffer was last used. Netty finds them after a collection, when it allocates;
+     * a buffer lost on purpose shows that it has got that far, a second that it is through.
+     */
+    List<String> leakedBuffers() throws Exception {
+        for (int round = 0; round < 2; round++) {
+            String marker = MARKER + System.nanoTime();
+            ByteBufAllocator.DEFAULT.directBuffer(1).touch(marker);
+            Patience.await(
+                    "a lost buffer is reported",
+                    () -> {
+                        System.gc();
+                        ByteBufAllocator.DEFAULT.directBuffer(1).release();
+                        return reports.stream().anyMatch(report -> report.contains(marker));
+                    },
+                    () -> "leak detection is off");
+        }
+        return reports.stream().filter(report -> !report.contains(MARKER)).toList();
+    }
+
+    /** Sockets that are open and were not at the start. */
+    Set<String> newSockets() throws IOException {
+        Set<String> open = descriptors();
+        open.removeAll(formerDescriptors);
+        open.removeIf(target -> !target.startsWith("socket:"));
+        return open;
+    }
+
+    private static Set<String> descriptors() throws IOException {
+        Set<String> targets = new HashSet<>();
+        try (var links = Files.newDirectoryStream(Path.of("/proc/self/fd"))) {
+            for (Path link : links) {
+                try {
+                    targets.add(Files.readSymbolicLink(link).toString());
+                } catch (NoSuchFileException _) {
+                    // Closed meanwhile.
+                }
+            }
+        }
+        return targets;
+    }
+
+    @Override
+    public void close() {
+        log.setUseParentHandlers(true);
+        ByteBufUtil.setLeakListener(null);
+        ResourceLeakDetector.setLevel(formerLevel);
+    }
+}

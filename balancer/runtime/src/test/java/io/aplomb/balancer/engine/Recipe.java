@@ -1,0 +1,30 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A configuration that a page of the documentation shows, in a block that begins {@code # NAME}.
+ */
+final class Recipe {
+    private Recipe() {}
+
+    /** Its text, with replacements for what depends on the machine; each must apply. */
+    static String of(String page, String name, Map<String, String> replacements)
+            throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("../docs", page));
+        assertThat(lines).contains("# " + name);
+        List<String> after = lines.subList(lines.indexOf("# " + name) + 1, lines.size());
+        String text = String.join("\n", after.subList(0, after.indexOf("```"))) + "\n";
+        for (Map.Entry<String, String> each : replacements.entrySet()) {
+            assertThat(text).contains(each.getKey());
+            text = text.replace(each.getKey(), each.getValue());
+        }
+        return text;
+    }
+}

@@ -1,0 +1,344 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.Wire;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** docs/resilience.md, on the wire. */
+class ResilienceTest {
+    private final List<ScriptedServer> servers = new ArrayList<>();
+
+    @AfterEach
+    void closeServers() {
+        servers.forEach(ScriptedServer::close);
+    }
+
+    /** The line of a server whose answers have that status and its name as their body. */
+    private String server(char name, Supplier<String> status) {
+        return "server %s 127.0.0.1:%d"
+                .formatted(
+                        name,
+                        port(
+                                wire -> {
+                                    while (true) {
+                                        wire.readMessage();
+                                        wire.send(
+                                                "HTTP/1.1 "
+                                                        + status.get()
+                                                        + "\r\ncontent-length: 1\r\n\r\n"
+                                                        + name);
+                                    }
+                                }));
+    }
+
+    private int port(Consumer<Wire> script) {
+        servers.add(ScriptedServer.running(script));
+        return servers.getLast().port();
+    }
+
+    private String good(char name) {
+        return server(name, () -> "200 OK");
+    }
+
+    private String bad(char name) {
+        return server(name, () -> "503 Busy");
+    }
+
+    private static String config(String... lines) {
+        return "listen f\nbind 127.0.0.1:1\n" + String.join("\n", lines) + "\n";
+    }
+
+    private static String answers(RunningProxy proxy, int count) {
+        return answers(proxy.port("f"), count);
+    }
+
+    /** Who answers so many requests, each of another user; '-' for the proxy itself. */
+    private static String answers(int port, int count) {
+        StringBuilder names = new StringBuilder();
+        for (int i = 0; i < count; i++) {
+            try (Wire client = ScriptedClient.connect(port)) {
+                String answer =
+                        client.send("GET / HTTP/1.1\r\nHost: h\r\nCookie: user=" + i + "\r\n\r\n")
+                                .readMessage();
+                names.append(answer.endsWith("\n") ? '-' : answer.charAt(answer.length() - 1));
+            }
+        }
+        return names.toString();
+    }
+
+    private static long count(String names, char name) {
+        return names.chars().filter(each -> each == name).count();
+    }
+
+    private static List<String> log(RunningProxy proxy, int lines) {
+        return IntStream.range(0, lines).mapToObj(_ -> proxy.nextLog()).toList();
+    }
+
+    @Test
+    void outlier_ejected_staysOutOverAReload_untilNoOtherIsLeft() throws Exception {
+        String config = config("option outlier-ejection errors 2 time 1h", good('a'), bad('b'));
+        try (RunningProxy proxy = RunningProxy.start(config)) {
+            assertThat(answers(proxy, 8)).isEqualTo("ababaaaa");
+            assertThat(log(proxy, 9))
+                    .contains("Server f/b is ejected for 3600000ms after 2 consecutive failures.");
+            proxy.reload(config);
+            assertThat(answers(proxy, 4)).isEqualTo("aaaa");
+            proxy.reload(
+                    config(
+                            "option outlier-ejection errors 2 time 1h",
+                            config.lines().toList().getLast()));
+            assertThat(answers(proxy, 4)).isEqualTo("bbbb");
+        }
+    }
+
+    @Test
+    void outlier_afterItsTime_returns() throws Exception {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option outlier-ejection errors 1 time 50ms",
+                                good('a'),
+                                bad('b')))) {
+            assertThat(answers(proxy, 2)).isEqualTo("ab");
+            Patience.await("b is back", () -> answers(proxy, 1).equals("b"), () -> "");
+            assertThat(proxy.backend("f").counters().sum(Counter.EJECTIONS)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void outliers_beyondTheShare_stayIn() {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option outlier-ejection errors 1 time 1h",
+                                bad('a'),
+                                bad('b'),
+                                bad('c'),
+                                bad('d')))) {
+            assertThat(answers(proxy, 12)).matches("ab[cd]+").contains("c", "d");
+        }
+    }
+
+    @Test
+    void outlier_thatHangsUp_isEjected() {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option outlier-ejection errors 1 time 1h",
+                                good('a'),
+                                "server b 127.0.0.1:" + port(Wire::readHead)))) {
+            assertThat(answers(proxy, 6)).isEqualTo("a-aaaa");
+        }
+    }
+
+    @Test
+    void outlier_thatRefusesInTcpMode_isEjected() {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "mode tcp",
+                                "option redispatch",
+                                "option outlier-ejection errors 1 time 1h",
+                                good('a'),
+                                "server b 127.0.0.2:" + Ports.free()))) {
+            assertThat(answers(proxy, 6)).isEqualTo("aaaaaa");
+            assertThat(proxy.backend("f").counters().sum(Counter.REDISPATCHES)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void circuit_open_sparesTheServers_overAReloadToo() throws Exception {
+        String config = config("option circuit-breaker min-requests 3 window 1h open 1h", bad('a'));
+        try (RunningProxy proxy = RunningProxy.start(config)) {
+            assertThat(answers(proxy, 5)).isEqualTo("aaa--");
+            assertThat(log(proxy, 6))
+                    .contains("Backend f: circuit breaker is open, requests are refused.")
+                    .anyMatch(line -> line.startsWith("503 PC"));
+            proxy.reload(config);
+            assertThat(answers(proxy, 1)).isEqualTo("-");
+        }
+    }
+
+    @Test
+    void circuit_whenServersRecover_closes() throws Exception {
+        AtomicInteger asked = new AtomicInteger();
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option circuit-breaker min-requests 1 open 50ms",
+                                server(
+                                        'a',
+                                        () ->
+                                                asked.incrementAndGet() > 2
+                                                        ? "200 OK"
+                                                        : "500 No")))) {
+            Patience.await("all pass", () -> answers(proxy, 6).equals("aaaaaa"), () -> "");
+            assertThat(proxy.backend("f").counters().sum(Counter.CIRCUIT_TRIPS)).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void circuit_whileRetriesSaveTheRequests_staysClosed() {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option circuit-breaker min-requests 1 failures 1%",
+                                "retry-on 503", "option redispatch", bad('a'), good('b')))) {
+            assertThat(answers(proxy, 4)).isEqualTo("bbbb");
+        }
+    }
+
+    @Test
+    void retries_beyondTheBudget_areNotMade() {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "option retry-budget min-retries 2 window 1h",
+                                "retry-on 503",
+                                bad('a')))) {
+            assertThat(answers(proxy, 20)).isEqualTo("a".repeat(20));
+            assertThat(proxy.backend("f").counters().sum(Counter.RETRIES)).isEqualTo(4);
+            assertThat(log(proxy, 21))
+                    .containsOnlyOnce(
+                            "Backend f: retry budget is spent, failures are not retried.");
+        }
+    }
+
+    @Test
+    void leastTime_withASlowServer_measuresIt() throws Exception {
+        try (ScriptedServer slow = ScriptedServer.listening();
+                RunningProxy proxy =
+                        RunningProxy.start(
+                                config(
+                                        "balance least-time",
+                                        "server a 127.0.0.1:" + slow.port(),
+                                        good('b')));
+                Wire client = proxy.connect("f").send("GET / HTTP/1.1\r\nHost: h\r\n\r\n");
+                Wire asked = slow.accept()) {
+            asked.readHead();
+            assertThat(answers(proxy, 5)).isEqualTo("bbbbb");
+            Patience.pause(100);
+            asked.send("HTTP/1.1 204 No Content\r\n\r\n");
+            client.readHead();
+            assertThat(proxy.backend("f").servers().getFirst().feedback().timeUs().value())
+                    .isGreaterThan(50_000);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80,20,10", "20.0%,80,40", "250,51,1", "NaN,50,25"})
+    void loadHeader_ofServers_givesSharesBySpareCapacity(String ofA, String ofB, long share) {
+        try (RunningProxy proxy =
+                RunningProxy.start(
+                        config(
+                                "balance load-header(X-Load)",
+                                "http-response del-header X-Load",
+                                server('a', () -> "200 OK\r\nx-load: " + ofA),
+                                server('b', () -> "200 OK\r\nx-load: " + ofB)))) {
+            assertThat(count(answers(proxy, 52).substring(2), 'a')).isBetween(share - 1, share + 1);
+        }
+    }
+
+    @Test
+    void agent_tellingAWeight_shiftsTheTraffic() throws Exception {
+        String lines =
+                config(
+                        good('a')
+                                + " weight 100 agent-check agent-inter 200 agent-port "
+                                + port(wire -> wire.send("25%\n")),
+                        good('b') + " weight 100");
+        int port = Ports.free();
+        try (var _ = ServerUnderTest.start(lines.replace(":1\n", ":" + port + "\n"))) {
+            Patience.await(
+                    "a fifth", () -> count(answers(port, 20), 'a') == 4, () -> answers(port, 20));
+        }
+    }
+
+    @Test
+    void metrics_ofThePage_areAllTold() throws Exception {
+        String lines =
+                config(
+                        "http-request use-service prometheus-exporter if { path /metrics }",
+                        "option outlier-ejection errors 1",
+                        "option circuit-breaker",
+                        "option retry-budget",
+                        "balance least-time",
+                        "http-request mirror m",
+                        bad('a'),
+                        good('b'),
+                        "backend m",
+                        "balance load-header(l)",
+                        server('c', () -> "200 OK\r\nl: 7"));
+        int port = Ports.free();
+        try (var _ = ServerUnderTest.start(lines.replace(":1\n", ":" + port + "\n"));
+                Wire client = ScriptedClient.connect(port)) {
+            assertThat(answers(port, 2)).isEqualTo("ab");
+            Supplier<String> metrics =
+                    () -> client.send("GET /metrics HTTP/1.1\r\nHost: h\r\n\r\n").readMessage();
+            Patience.await(
+                    "the load",
+                    () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
+                    metrics);
+            String page = Files.readString(Path.of("../docs/resilience.md"));
+            assertThat(metrics.get())
+                    .contains(
+                            Pattern.compile("haproxy_\\w+")
+                                    .matcher(page)
+                                    .results()
+                                    .map(name -> name.group() + "{")
+                                    .toList())
+                    .contains("haproxy_server_ejected{proxy=\"f\",server=\"a\"} 1");
+        }
+    }
+
+    @Test
+    void canary_ofThePage_isStickyAndChangesAtRunTime(@TempDir Path folder) throws Exception {
+        Path shares = Files.writeString(folder.resolve("canary.map"), "web 5\n");
+        Path socket = folder.resolve("s");
+        String stable = good('s');
+        String canary = good('c');
+        int port = Ports.free();
+        Map<String, String> here =
+                Map.of(
+                        "/run/aplomb.sock",
+                        socket.toString(),
+                        "/etc/haproxy/canary.map",
+                        shares.toString(),
+                        "bind :80",
+                        "bind 127.0.0.1:" + port,
+                        "server web1 192.0.2.1:8080",
+                        stable,
+                        "server next 192.0.2.9:8080",
+                        canary);
+        try (var _ = ServerUnderTest.start(Recipe.of("resilience.md", "canary.cfg", here))) {
+            String few = answers(port, 100);
+            assertThat(count(few, 'c')).isBetween(1L, 10L);
+            assertThat(RuntimeClient.ask(socket, "set map " + shares + " web 25")).isBlank();
+            String more = answers(port, 100);
+            assertThat(count(more, 'c')).isBetween(15L, 35L);
+            assertThat(more).matches(few.replace('s', '.'));
+            RuntimeClient.ask(socket, "disable server canary/c");
+            assertThat(answers(port, 30)).matches("s+");
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How much a caller may say to the runtime socket at once. */
+@Timeout(120)
+class RuntimeInputTest {
+    @TempDir private Path folder;
+
+    private String ask(String global, String input) throws Exception {
+        Path socket = folder.resolve("s");
+        try (var _ =
+                ServerUnderTest.start(
+                        ServerUnderTest.global(
+                                "stats timeout 1m\nstats socket " + socket + "\n" + global))) {
+            return RuntimeClient.ask(socket, input);
+        }
+    }
+
+    @Test
+    void commands_moreThanABufferHolds_areAllAnswered() throws Exception {
+        String command = "show version <<\n" + "é".repeat(500) + "\n\n";
+        assertThat(ask("", "prompt\n" + command.repeat(60) + "quit").lines())
+                .filteredOn("> + + test"::equals)
+                .hasSize(60);
+    }
+
+    @Test
+    void payload_withALargerBufsize_mayBeLarger() throws Exception {
+        assertThat(ask("tune.bufsize 65536", "show version <<\n" + "x".repeat(40_000) + "\n"))
+                .isEqualTo("test\n\n");
+    }
+}

@@ -1,0 +1,174 @@
+package io.aplomb.balancer.engine;
+
+import io.aplomb.api.event.EventSink;
+import io.aplomb.balancer.haproxy.compile.FileResolver.Content;
+import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
+import io.aplomb.balancer.haproxy.compile.LoadOptions;
+import io.aplomb.balancer.haproxy.compile.LoadResult;
+import io.aplomb.balancer.haproxy.syntax.ConfigSource;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.nginx.NginxFiles;
+import io.aplomb.balancer.nginx.compile.NginxConfig;
+import io.aplomb.balancer.transport.InheritedSockets;
+import io.aplomb.balancer.transport.SocketTransfer;
+import io.aplomb.balancer.transport.Transport;
+import io.aplomb.base.Bytes;
+import io.aplomb.base.Clock;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A whole load balancer in this process, with a configuration given as text, for tests. */
+final class ServerUnderTest implements AutoCloseable {
+
+    private static final String DEFAULTS =
+            """
+            defaults
+                mode http
+                timeout client 30s
+                timeout server 30s
+                timeout connect 10s
+            """;
+
+    private final ProxyServer server;
+
+    private ServerUnderTest(ProxyServer server) {
+        this.server = server;
+    }
+
+    /** Runs it on two loops. */
+    static ServerUnderTest start(String config) throws ServerStartException {
+        return start(load(config));
+    }
+
+    /** The same where it matters that all clients share one pool of server connections. */
+    static ServerUnderTest onOneLoop(String config) throws ServerStartException {
+        ServerOptions options = new ServerOptions(1, Transport.best(), "test", EventSink.NONE);
+        return new ServerUnderTest(ProxyServer.start(load(config), options, MachineClock.INSTANCE));
+    }
+
+    /** The same with a configuration of nginx. */
+    static ServerUnderTest ofNginx(String config) throws ServerStartException {
+        return start(
+                loaded(
+                        NginxConfig.load(
+                                List.of(new ConfigSource("nginx.conf", config)),
+                                new EveryFile(),
+                                LoadOptions.forHost("test"))));
+    }
+
+    /** The same with the listening sockets of who is behind a runtime socket. */
+    static ServerUnderTest takingOver(Path runtimeSocket, String config)
+            throws ServerStartException, IOException {
+        try (InheritedSockets inherited = SocketTransfer.fetch(runtimeSocket)) {
+            return start(load(config), inherited);
+        }
+    }
+
+    private static ServerUnderTest start(ProxyConfig config) throws ServerStartException {
+        return start(config, InheritedSockets.none());
+    }
+
+    private static ServerUnderTest start(ProxyConfig config, InheritedSockets inherited)
+            throws ServerStartException {
+        ServerOptions options = new ServerOptions(2, Transport.best(), "test", EventSink.NONE);
+        return new ServerUnderTest(
+                ProxyServer.start(config, options, MachineClock.INSTANCE, inherited));
+    }
+
+    void reload(String config) throws ServerStartException {
+        server.reload(load(config));
+    }
+
+    ProxyServer server() {
+        return server;
+    }
+
+    @Override
+    public void close() {
+        server.stop();
+    }
+
+    /** {@code global} sections stand before the usual defaults, all others after them. */
+    static String global(String lines) {
+        return "global\n    " + lines.strip().replace("\n", "\n    ") + "\n" + DEFAULTS;
+    }
+
+    /** The path of a certificate among the tests' resources. */
+    static String certificate(String name) {
+        URL found = Objects.requireNonNull(ServerUnderTest.class.getResource("/tls/" + name), name);
+        try {
+            return Path.of(found.toURI()).toString();
+        } catch (URISyntaxException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    private static ProxyConfig load(String config) {
+        String text = config.startsWith("global") ? config : DEFAULTS + config;
+        LoadResult result =
+                HaproxyConfig.load(
+                        List.of(new ConfigSource("test.cfg", text)),
+                        Map.of(),
+                        new EveryFile(),
+                        LoadOptions.forHost("test"));
+        return loaded(result);
+    }
+
+    private static ProxyConfig loaded(LoadResult result) {
+        ProxyConfig loaded = result.config();
+        if (loaded == null) {
+            throw new AssertionError(result.diagnostics().toString());
+        }
+        return loaded;
+    }
+
+    private enum MachineClock implements Clock {
+        INSTANCE;
+
+        @Override
+        public long monotonicNs() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public long wallMs() {
+            return System.currentTimeMillis();
+        }
+    }
+
+    /** Every file is said to be there, so that using it is what fails. */
+    private static final class EveryFile implements NginxFiles {
+        @Override
+        public @Nullable String address(String host) {
+            return host.equals("localhost") ? "127.0.0.1" : null;
+        }
+
+        @Override
+        public List<String> matching(String pattern) {
+            return List.of();
+        }
+
+        @Override
+        public Kind kind(String path) {
+            // But for those that say otherwise, and a bundle, which is one by not being there.
+            boolean absent = path.matches("/nowhere.*|.*/absent");
+            return absent || Files.exists(Path.of(path + ".rsa")) ? Kind.ABSENT : Kind.FILE;
+        }
+
+        @Override
+        public Content read(String path) {
+            try {
+                return new Content.Octets(Bytes.of(Files.readAllBytes(Path.of(path))));
+            } catch (IOException _) {
+                return new Content.Octets(Bytes.EMPTY);
+            }
+        }
+    }
+}

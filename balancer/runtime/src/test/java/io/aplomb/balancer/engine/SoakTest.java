@@ -1,0 +1,203 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.protocol.fastcgi.EchoApplication;
+import io.aplomb.balancer.state.BackendRuntime;
+import io.aplomb.balancer.state.Counter;
+import io.aplomb.balancer.state.Gauge;
+import io.aplomb.balancer.state.RunningProxies;
+import io.aplomb.balancer.state.ServerRuntime;
+import io.aplomb.balancer.transport.Faults;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedServer;
+import io.netty.buffer.ByteBufAllocator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/**
+ * An hour in the life of a proxy, in sixty short minutes: the load rises and falls, a reload comes
+ * every five, servers die for three in ten. Then all must be at rest and nothing lost. {@code
+ * -Daplomb.soak.seconds=3600} makes the minutes real.
+ */
+@Isolated
+class SoakTest {
+    private static final int MINUTES = 60;
+    private static final long MINUTE_MS = Long.getLong("aplomb.soak.seconds", 10) * 1_000 / MINUTES;
+
+    /** No timeout is short enough to clean up after a forgotten connection. */
+    private static final String CONFIG =
+            """
+            defaults
+                mode http
+                timeout client 1h
+                timeout server 1h
+                timeout connect 1h
+                default-server pool-purge-delay 100ms
+            frontend web
+                bind 127.0.0.1:%1$d
+                bind 127.0.0.1:%2$d ssl crt %3$s alpn h2,http/1.1
+                compression algo gzip
+                http-request set-min-rate 1 grace 1h
+                http-request mirror mortal max-body 1m if { path /mirrored }
+                use_backend mortal if { path /mortal }
+                use_backend again if { path /h2 }
+                use_backend %%[path,field(2,/)] if { path_beg /cached /fcgi /multiplexed /shared }
+                default_backend steady
+            listen raw
+                mode tcp
+                bind 127.0.0.1:%4$d
+                server s 127.0.0.1:%5$d
+            backend steady
+                server s 127.0.0.1:%5$d maxconn 4
+            backend again
+                http-request set-path /
+                server self 127.0.0.1:%2$d ssl verify none alpn h2
+            backend shared
+                http-reuse always
+                http-request set-path /
+                server self 127.0.0.1:%1$d proto h2 max-reuse 20
+            cache small
+                total-max-size 1
+                max-object-size 200000
+            backend cached
+                http-request cache-use small
+                http-response cache-store small
+                server s 127.0.0.1:%5$d
+            fcgi-app single
+                docroot /
+            fcgi-app many
+                docroot /
+                option mpxs-conns
+                option max-reqs 4
+            backend fcgi
+                use-fcgi-app single
+                server s 127.0.0.1:%7$d proto fcgi
+            backend multiplexed
+                use-fcgi-app many
+                server s 127.0.0.1:%7$d proto fcgi
+            backend mortal
+                option outlier-ejection errors 2 time 100ms max-time 400ms
+                option circuit-breaker min-requests 5 window 500ms open 100ms
+                option retry-budget
+                option redispatch
+                retry-on all-retryable-errors
+                server a 127.0.0.1:%6$d
+                server b 127.0.0.1:%6$d
+                server gone 127.0.0.2:%6$d
+            """;
+
+    private volatile int minute;
+
+    @Test
+    void hour_ofEverything_losesNoAnswerBufferOrSocket() throws Exception {
+        long bugs = Faults.bugs();
+        try (EchoOrigin steady = new EchoOrigin();
+                EchoOrigin mortal = new EchoOrigin();
+                ScriptedServer application = ScriptedServer.running(EchoApplication::serve)) {
+            SoakVisits visits = new SoakVisits(Ports.free(), Ports.free(), Ports.free());
+            String config =
+                    CONFIG.formatted(
+                            visits.clearPort(),
+                            visits.tlsPort(),
+                            ServerUnderTest.certificate("site-pkcs1.pem"),
+                            visits.tcpPort(),
+                            steady.port(),
+                            mortal.port(),
+                            application.port());
+            try (ServerUnderTest proxy = ServerUnderTest.start(config);
+                    LeakWatch watch = new LeakWatch()) {
+                Map<Gauge, String> gauges = new LinkedHashMap<>();
+                try (ExecutorService threads = Executors.newCachedThreadPool()) {
+                    List<Future<Integer>> clients =
+                            visits.all().stream()
+                                    .map(visit -> threads.submit(() -> repeat(visit)))
+                                    .toList();
+                    try {
+                        liveTheHour(proxy, config, mortal, gauges);
+                    } finally {
+                        minute = MINUTES;
+                    }
+                    for (Future<Integer> client : clients) {
+                        assertThat(client.get()).isPositive();
+                    }
+                }
+                Patience.await(
+                        "gauges at rest",
+                        () -> restless(gauges).isEmpty(),
+                        () -> restless(gauges).toString());
+                Patience.await(
+                        "sockets closed",
+                        () -> watch.newSockets().isEmpty(),
+                        () -> "some are left open");
+                assertThat(watch.leakedBuffers()).isEmpty();
+                assertThat(proxy.server().engine().proxies().backends())
+                        .anyMatch(backend -> backend.counters().sum(Counter.CACHE_HITS) > 0);
+            }
+        }
+        assertThat(Faults.bugs()).isEqualTo(bugs);
+    }
+
+    @Test
+    void leaks_planted_areFound() throws Exception {
+        try (LeakWatch watch = new LeakWatch();
+                var _ = ScriptedServer.listening()) {
+            ByteBufAllocator.DEFAULT.directBuffer(1).touch("forgotten");
+            assertThat(watch.leakedBuffers()).anyMatch(report -> report.contains("forgotten"));
+            assertThat(watch.newSockets()).isNotEmpty();
+        }
+    }
+
+    private int repeat(SoakVisits.Visit visit) throws Exception {
+        int made = 0;
+        do {
+            visit.make();
+            made++;
+            Patience.pause(10 + 5L * Math.abs(minute - MINUTES / 2));
+        } while (minute < MINUTES);
+        return made;
+    }
+
+    private void liveTheHour(
+            ServerUnderTest proxy, String config, EchoOrigin mortal, Map<Gauge, String> gauges)
+            throws Exception {
+        for (int now = 0; now < MINUTES; now++) {
+            minute = now;
+            mortal.dying(now % 10 >= 7);
+            if (now % 5 == 3) {
+                proxy.reload(config);
+            }
+            note(proxy.server().engine().proxies(), gauges);
+            Patience.pause(MINUTE_MS);
+        }
+    }
+
+    /** Those of former configurations must come to rest, too. */
+    private static void note(RunningProxies proxies, Map<Gauge, String> gauges) {
+        proxies.frontends().forEach(each -> gauges.put(each.openConnections(), each.name()));
+        for (BackendRuntime backend : proxies.backends()) {
+            gauges.put(backend.sessions(), backend.name() + " sessions");
+            gauges.put(backend.safeguards().copies(), backend.name() + " copies");
+            for (ServerRuntime server : backend.servers()) {
+                String name = backend.name() + "/" + server.name();
+                gauges.put(server.sessions(), name + " sessions");
+                gauges.put(server.usedConnections(), name + " used");
+                gauges.put(server.idleConnections(), name + " idle");
+            }
+        }
+    }
+
+    private static List<String> restless(Map<Gauge, String> gauges) {
+        return gauges.keySet().stream()
+                .filter(gauge -> gauge.current() != 0)
+                .map(gauge -> gauges.get(gauge) + ": " + gauge.current())
+                .toList();
+    }
+}

@@ -1,0 +1,74 @@
+package io.aplomb.balancer.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Ports;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What becomes of stick tables when the program or its configuration is replaced. */
+@Timeout(60)
+class TableHandoverTest {
+
+    private static final String ENTRY = "set table t key 192.0.2.7 data.gpc0 5";
+
+    @Test
+    void drainedProgram_givesItsTablesToTheOneThatFollows() throws Exception {
+        String config =
+                """
+                peers machines
+                    peer test 127.0.0.1:%d
+                backend t
+                    stick-table type ip size 10 expire 1h store gpc0 peers machines
+                """
+                        .formatted(Ports.free());
+        try (ServerUnderTest old = ServerUnderTest.start(config);
+                ServerUnderTest next = ServerUnderTest.start(config)) {
+            old.server().command(ENTRY);
+            old.server().drain();
+            old.server().awaitEnd();
+            assertThat(next.server().command("show table t")).contains("key=192.0.2.7", "gpc0=5");
+        }
+    }
+
+    @Test
+    void peers_speakTls_whereTheirLinesSaySo() throws Exception {
+        String config =
+                """
+                peers machines
+                    default-server ssl verify none
+                    bind 127.0.0.1:%d ssl crt %s
+                    server test
+                    server other 127.0.0.1:%d
+                backend t
+                    stick-table type ip size 10 expire 1h store gpc0 peers machines
+                """
+                        .formatted(
+                                Ports.free(),
+                                ServerUnderTest.certificate("site-pkcs1.pem"),
+                                Ports.free());
+        try (ServerUnderTest old = ServerUnderTest.start(config);
+                ServerUnderTest next = ServerUnderTest.start(config)) {
+            old.server().command(ENTRY);
+            old.server().drain();
+            old.server().awaitEnd();
+            assertThat(next.server().command("show table t")).contains("key=192.0.2.7", "gpc0=5");
+        }
+    }
+
+    @Test
+    void reload_withAnotherTable_keepsWhatFitsIntoIt() throws Exception {
+        try (ServerUnderTest running = ServerUnderTest.start(table("ip size 10 store gpc0"))) {
+            running.server().command(ENTRY);
+            running.reload(table("ip size 20 expire 1h store gpc0,gpc1"));
+            assertThat(running.server().command("show table t"))
+                    .contains("size:20", "key=192.0.2.7", "gpc0=5 gpc1=0");
+            running.reload(table("string size 20 store gpc0"));
+            assertThat(running.server().command("show table t")).contains("used:0");
+        }
+    }
+
+    private static String table(String parameters) {
+        return "backend t\n    stick-table type " + parameters + "\n";
+    }
+}

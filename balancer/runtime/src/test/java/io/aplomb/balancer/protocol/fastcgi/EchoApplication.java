@@ -1,0 +1,43 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import io.aplomb.testkit.Wire;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A FastCGI application that answers each request with its body, on connections that may be shared.
+ */
+public final class EchoApplication {
+    private EchoApplication() {}
+
+    /** Serves one connection to its end. */
+    public static void serve(Wire wire) {
+        Map<Integer, List<String>> bodies = new HashMap<>();
+        for (String header = wire.read(Records.HEADER_BYTES);
+                header.length() == Records.HEADER_BYTES;
+                header = wire.read(Records.HEADER_BYTES)) {
+            int type = header.charAt(1);
+            int id = header.charAt(2) << 8 | header.charAt(3);
+            String content = wire.read(header.charAt(4) << 8 | header.charAt(5));
+            if (type == Records.BEGIN_REQUEST) {
+                bodies.put(id, new ArrayList<>(List.of("content-type: text/plain\r\n\r\n")));
+            } else if (type == Records.STDIN && !content.isEmpty()) {
+                bodies.computeIfAbsent(id, _ -> new ArrayList<>()).add(content);
+            } else if ((type == Records.STDIN || type == Records.ABORT_REQUEST)
+                    && bodies.containsKey(id)) {
+                bodies.remove(id).forEach(part -> send(wire, Records.STDOUT, id, part));
+                send(wire, Records.END_REQUEST, id, "\0".repeat(8));
+            }
+        }
+    }
+
+    private static void send(Wire wire, int type, int id, String content) {
+        ByteBuf header = Unpooled.wrappedBuffer(new byte[Records.HEADER_BYTES]).clear();
+        Records.header(header, type, id, content.length());
+        wire.send(header.array()).send(content);
+    }
+}

@@ -1,0 +1,96 @@
+package io.aplomb.balancer.protocol.fastcgi;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class RecordReaderTest {
+
+    private static final int REQUEST = 7;
+    private static final int FORMER = 6;
+
+    private static ByteBuf record(int type, int id, String content, int padding) {
+        ByteBuf out = Unpooled.buffer();
+        out.writeByte(1).writeByte(type).writeShort(id).writeShort(content.length());
+        out.writeByte(padding).writeByte(0);
+        out.writeCharSequence(content, StandardCharsets.ISO_8859_1);
+        return out.writeZero(padding);
+    }
+
+    /** What an application says, in pieces of a size. */
+    private static String read(ByteBuf all, int pieceBytes) {
+        RecordReader reader = new RecordReader();
+        List<String> said = new ArrayList<>();
+        StringBuilder output = new StringBuilder();
+        while (all.isReadable()) {
+            ByteBuf in = all.readSlice(Math.min(pieceBytes, all.readableBytes()));
+            Piece piece = reader.next(in, REQUEST);
+            while (piece != null) {
+                if (piece instanceof Piece.Output(ByteBuf data)) {
+                    output.append(data.toString(StandardCharsets.ISO_8859_1));
+                } else {
+                    said.add(piece.toString());
+                }
+                if (piece instanceof Piece.Malformed) {
+                    return output + " " + said;
+                }
+                piece = reader.next(in, REQUEST);
+            }
+        }
+        return output + " " + said;
+    }
+
+    @Test
+    void records_comingInPiecesOfAnySize_sayTheSame() {
+        ByteBuf all =
+                Unpooled.wrappedBuffer(
+                        record(Records.STDOUT, FORMER, "late", 3),
+                        record(Records.END_REQUEST, FORMER, "\0\0\0\0\0\0\0\0", 0),
+                        record(Records.STDERR, REQUEST, "oh", 6),
+                        record(Records.STDOUT, REQUEST, "one ", 4),
+                        record(10, 0, "FCGI", 1),
+                        record(Records.STDOUT, REQUEST, "two", 0),
+                        record(Records.STDOUT, REQUEST, "", 2),
+                        record(Records.END_REQUEST, REQUEST, "\0\0\0\0\0\0\0\0", 8));
+        for (int size = 1; size <= all.capacity(); size++) {
+            assertThat(read(all.duplicate(), size))
+                    .as("pieces of %d octets", size)
+                    .isEqualTo("one two [Errors[text=oh], OutputEnd[], End[accepted=true]]");
+        }
+    }
+
+    @Test
+    void end_withAStatusOfItsOwn_isARefusal() {
+        assertThat(read(record(Records.END_REQUEST, REQUEST, "\0\0\0\0\2\0\0\0", 0), 99))
+                .isEqualTo(" [End[accepted=false]]");
+    }
+
+    @Test
+    void octetsOfAnotherProtocol_areMalformed() {
+        ByteBuf http = Unpooled.copiedBuffer("HTTP/1.1 200 OK\r\n", StandardCharsets.US_ASCII);
+        assertThat(read(http, 5)).isEqualTo(" [Malformed[]]");
+        assertThat(read(record(Records.END_REQUEST, REQUEST, "short", 0), 99))
+                .isEqualTo(" [Malformed[]]");
+    }
+
+    /** Whatever comes, reading ends and keeps no more than a record. */
+    @Test
+    void octetsWithoutSense_areReadToTheirEnd() {
+        SplittableRandom random = new SplittableRandom(10);
+        for (int round = 0; round < 2_000; round++) {
+            byte[] octets = new byte[random.nextInt(1, 400)];
+            random.nextBytes(octets);
+            for (int at = 0; at < octets.length; at += 16) {
+                octets[at] = 1;
+            }
+            ByteBuf in = Unpooled.wrappedBuffer(octets);
+            assertThat(read(in, random.nextInt(1, 50))).isNotNull();
+        }
+    }
+}

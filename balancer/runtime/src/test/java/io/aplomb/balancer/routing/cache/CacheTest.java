@@ -1,0 +1,161 @@
+package io.aplomb.balancer.routing.cache;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.engine.RunningProxy;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.Wire;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CacheTest {
+
+    private static final String GET = "GET / HTTP/1.1\r\nHost: h\r\n\r\n";
+    private static final String HEAD = "HTTP/1.1 200 OK\r\nConnection: close\r\nETag: \"a\"\r\n";
+    private static final String SMALL = HEAD + "Content-Length: 2\r\n\r\nok";
+    private static final String CHUNKED = HEAD + "Transfer-Encoding: chunked\r\n\r\n";
+
+    private final ScriptedServer server = ScriptedServer.listening();
+    private final String config =
+            """
+    cache c
+        total-max-size 16
+        max-object-size 8000000
+        max-age 600
+    listen f
+        bind 127.0.0.1:1
+        http-request cache-use c
+        http-response cache-store c
+        server s 127.0.0.1:%d
+    """
+                    .formatted(server.port());
+    private final RunningProxy proxy = RunningProxy.start(config);
+    private final Wire client = proxy.connect("f");
+
+    @AfterEach
+    void everyEntryIsReleased() throws Exception {
+        try (server;
+                proxy) {
+            client.close();
+            Patience.await(
+                    "nothing held",
+                    () -> proxy.proxies().describeCaches().contains("blocks:16384)"),
+                    proxy.proxies()::describeCaches);
+        }
+    }
+
+    @Test
+    void object_largerThanTheSocketsBuffers_isServedWhole_toPipelinedRequests() {
+        String body = "0123456".repeat(1_000_000);
+        fetch(HEAD + "Content-Length: " + body.length() + "\r\n\r\n" + body);
+        client.send(GET + GET + GET);
+        for (int i = 0; i < 2; i++) {
+            assertThat(client.readMessage().endsWith("\r\n\r\n" + body)).isTrue();
+            assertThat(proxy.nextLog()).endsWith("/<CACHE>");
+        }
+    }
+
+    @Test
+    void chunks_areServedWithTheirTrailers() {
+        fetch(CHUNKED + "1\r\no\r\n1\r\nk\r\n0\r\nsum: 1\r\n\r\n");
+        assertThat(client.send(GET).readMessage()).endsWith("\r\n2\r\nok\r\n0\r\nsum: 1\r\n\r\n");
+    }
+
+    @Test
+    void response_cutShort_isNotStored() {
+        try (Wire first = proxy.connect("f")) {
+            first.send(GET);
+            try (Wire origin = server.accept()) {
+                origin.readHead();
+                origin.send(CHUNKED + "1\r\no\r\n");
+            }
+            first.readToEnd();
+        }
+        proxy.nextLog();
+        fetch(SMALL);
+    }
+
+    @Test
+    void response_growingTooLarge_passesAndIsNotStored() throws Exception {
+        proxy.reload(config.replace("8000000", "200"));
+        fetch(CHUNKED + "100\r\n" + "x".repeat(256) + "\r\n0\r\n\r\n");
+        fetch(SMALL);
+    }
+
+    @Test
+    void reload_keepsTheResponses_unlessTheSectionChanges() throws Exception {
+        fetch(SMALL);
+        proxy.reload(config + "retries 1\n");
+        assertThat(client.send(GET).readMessage()).endsWith("ok");
+        assertThat(proxy.nextLog()).endsWith("/<CACHE>");
+        proxy.reload(config.replace("max-age 600", "max-age 500"));
+        fetch(SMALL);
+    }
+
+    @Test
+    void hit_doesNotGetRoundLaterRules() throws Exception {
+        fetch(SMALL);
+        proxy.reload(config + "http-request deny\n");
+        assertThat(client.send(GET).readHead()).startsWith("HTTP/1.1 403 ");
+    }
+
+    @Test
+    void hit_whoseRequestStillOwesItsBody_isAnsweredAndEndsTheConnection() {
+        fetch(SMALL);
+        client.send("GET / HTTP/1.1\r\nHost: h\r\nContent-Length: 5\r\n\r\n");
+        assertThat(client.readToEnd()).contains("connection: close").endsWith("ok");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {GET, "GET / HTTP/1.1\r\nHost: h\r\nConnection: close\r\n\r\n"})
+    void hit_forAClientThatHasFinishedSending_isNotCutShort(String request) throws Exception {
+        proxy.reload("global\ntune.sndbuf.client 4096\n" + config);
+        String body = "x".repeat(16_000);
+        fetch(HEAD + "Content-Length: " + body.length() + "\r\n\r\n" + body);
+        try (Socket slow = new Socket()) {
+            slow.setReceiveBufferSize(2_048);
+            slow.setSoTimeout(60_000);
+            slow.connect(new InetSocketAddress("127.0.0.1", proxy.port("f")));
+            slow.getOutputStream().write(request.getBytes(US_ASCII));
+            proxy.nextLog();
+            slow.shutdownOutput();
+            client.send(GET).readMessage(); // by now the loop has seen that end
+            assertThat(slow.getInputStream().readAllBytes().length).isGreaterThan(body.length());
+        }
+    }
+
+    /** Rules choose a backend by Host, and the next proxy drops what Connection names. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET https://h/ HTTP/1.1\r\n",
+                "GET https://h/ HTTP/1.1\r\nHost: other\r\n",
+                "GET https://other/ HTTP/1.1\r\nHost: h\r\n",
+                "GET / HTTP/1.1\r\nHost: h\r\nConnection: x-forwarded-host\r\n"
+            })
+    void response_thatMayBeAnotherSites_answersNoPlainRequest(String head) throws Exception {
+        proxy.reload(config + "option accept-invalid-http-request\n");
+        fetch(head + "\r\n", SMALL);
+        fetch(SMALL);
+    }
+
+    private void fetch(String response) {
+        fetch(GET, response);
+    }
+
+    /** A request that has to reach the server. */
+    private void fetch(String request, String response) {
+        client.send(request);
+        Wire origin = server.accept();
+        origin.readHead();
+        Thread.ofVirtual().start(() -> origin.send(response));
+        client.readMessage();
+        assertThat(proxy.nextLog()).isEqualTo("200 ---- 0 f/s");
+    }
+}

@@ -1,0 +1,56 @@
+package io.aplomb.balancer.service.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.service.HaproxyProgram;
+import io.aplomb.host.process.ProcessSignals;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code -dD}. */
+class DiagnosticOptionTest {
+
+    /** Valid, and without a listener, so that no run goes on to serve. */
+    private static final String CONFIG =
+            """
+            global
+                zero-warning
+            .diag "look here"
+            backend table
+                stick-table type ip size 9
+            """;
+
+    @ParameterizedTest
+    @CsvSource({"-db, false, false", "-c, false, true", "-dD, true, true"})
+    void diagLinesAndAdvice_speakWhenAsked_andAreNoWarnings(
+            String option, boolean diagLine, boolean advice, @TempDir Path folder)
+            throws Exception {
+        Path file = Files.writeString(folder.resolve("a.cfg"), CONFIG);
+        var bytes = new ByteArrayOutputStream();
+        var out = new PrintStream(bytes, true, UTF_8);
+        var run =
+                new ProxyRun(
+                        Optional.of(new HaproxyProgram("test")),
+                        Map.of(),
+                        ProcessSignals::detached,
+                        out,
+                        out,
+                        "test");
+
+        assertThat(run.run(List.of(option, "-dW", "-f", file.toString()))).isNotZero();
+
+        String said = bytes.toString(UTF_8);
+        assertThat(said).contains("listener").doesNotContain("zero-warning");
+        assertThat(said.contains("look here")).as(said).isEqualTo(diagLine);
+        assertThat(said.contains("never expire")).as(said).isEqualTo(advice);
+    }
+}

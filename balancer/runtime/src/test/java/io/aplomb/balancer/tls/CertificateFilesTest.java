@@ -1,0 +1,76 @@
+package io.aplomb.balancer.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificateFilesTest {
+
+    private static final String KEY_BEGINS = "-----BEGIN RSA PRIVATE KEY-----";
+
+    @TempDir private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({
+        "certs/site.crt, certs/site.crt.key",
+        "certs/site.crt, certs/site.key",
+        "certs/site.crt, private/site.key",
+        "live/fullchain.pem, live/privkey.pem"
+    })
+    void withKey_keyInAFileOfItsOwn_findsIt(String certificate, String key) throws Exception {
+        String both = Files.readString(Path.of(resource()));
+        int begin = both.indexOf(KEY_BEGINS);
+        int end = both.indexOf("-----\n", begin + KEY_BEGINS.length() + 1) + 6;
+        write(certificate, both.substring(0, begin) + both.substring(end));
+        write(key, both.substring(begin, end));
+
+        assertThat(CertificateFiles.withKey(folder.resolve(certificate)).key()).isNotNull();
+    }
+
+    @Test
+    void withKey_keyThatIsNamed_countsBeforeOneBeside() throws Exception {
+        String both = Files.readString(Path.of(resource()));
+        int begin = both.indexOf(KEY_BEGINS);
+        int end = both.indexOf("-----\n", begin + KEY_BEGINS.length() + 1) + 6;
+        write("site.crt", both.substring(0, begin) + both.substring(end));
+        write("site.key", "");
+        write("secret", both.substring(begin, end));
+        Path file = folder.resolve("site.crt");
+        Map<String, String> keys = Map.of(file.toString(), folder.resolve("secret").toString());
+        CertificateSearch search =
+                new CertificateSearch(
+                        null,
+                        null,
+                        List.of(CertificateSearch.Extra.KEY),
+                        false,
+                        List.of(),
+                        false,
+                        keys);
+
+        assertThat(CertificateFiles.withKey(file, search).key()).isNotNull();
+    }
+
+    private void write(String name, String text) throws Exception {
+        Path file = folder.resolve(name);
+        var _ = Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        var _ = Files.writeString(file, text);
+    }
+
+    private static String resource() throws Exception {
+        return Path.of(
+                        Objects.requireNonNull(
+                                        CertificateFilesTest.class.getResource(
+                                                "/tls/site-pkcs1.pem"))
+                                .toURI())
+                .toString();
+    }
+}

@@ -1,0 +1,97 @@
+package io.aplomb.balancer.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.balancer.model.CertificateSearch;
+import io.aplomb.balancer.model.TlsServer;
+import io.aplomb.base.Bytes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
+import org.bouncycastle.openssl.PKCS8Generator;
+import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
+import org.bouncycastle.openssl.jcajce.JceOpenSSLPKCS8EncryptorBuilder;
+import org.bouncycastle.operator.OutputEncryptor;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files that go with certificates. */
+class CompanionFilesTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void ocspFile_isTakenOver_unlessItIsOfNoUse() throws Exception {
+        Issued root = Issued.root("root");
+        Issued site = root.issue("site", 1);
+        Path file = Files.writeString(folder.resolve("site.pem"), site.pem());
+        Files.writeString(folder.resolve("site.pem.issuer"), root.pem());
+        LoadedTlsContexts contexts = LoadedTlsContextsTest.contexts(file);
+        byte[] good = root.vouchFor(site, 1);
+        try (FileWatch watch = new FileWatch(contexts)) {
+            for (byte[] next :
+                    List.of(
+                            good,
+                            root.vouchFor(site, -1),
+                            root.vouchFor(root, 1),
+                            new byte[] {48, 0})) {
+                Files.move(
+                        Files.write(folder.resolve("next"), next),
+                        folder.resolve("site.pem.ocsp"),
+                        StandardCopyOption.ATOMIC_MOVE);
+                watch.look();
+                watch.look();
+                assertThat(contexts.files().shown(file.toString()).stapling().response())
+                        .extracting(OcspResponse::der)
+                        .isEqualTo(Bytes.of(good));
+            }
+        }
+    }
+
+    @Test
+    void keyFile_thatIsNotAmongTheExtras_isNotRead() throws Exception {
+        Issued site = Issued.root("site");
+        String file =
+                Files.writeString(
+                                folder.resolve("site.pem"),
+                                PemText.block("CERTIFICATE", site.certificate().getEncoded()))
+                        .toString();
+        Files.writeString(Path.of(file + ".key"), PemText.of(site.key()));
+        CertificateSearch none =
+                new CertificateSearch(null, null, List.of(), false, List.of(), false, Map.of());
+        assertThatThrownBy(() -> new CertificateLoader(none).load(file, PemBundle.EMPTY))
+                .hasMessageContaining("ssl-load-extra-files");
+    }
+
+    @Test
+    void signerKey_opensWithItsPassphraseOnly() throws Exception {
+        Issued root = Issued.root("root");
+        OutputEncryptor cipher =
+                new JceOpenSSLPKCS8EncryptorBuilder(PKCS8Generator.AES_128_CBC)
+                        .setProvider(new BouncyCastleProvider())
+                        .setPassword("sesame".toCharArray())
+                        .build();
+        String text =
+                PemText.block(
+                                "ENCRYPTED PRIVATE KEY",
+                                new JcaPKCS8Generator(root.key(), cipher).generate().getContent())
+                        + PemText.block("CERTIFICATE", root.certificate().getEncoded());
+        String file = Files.writeString(folder.resolve("signer.pem"), text).toString();
+        assertThat(SignerFile.read(new TlsServer.Signer(file, "sesame")).key())
+                .isEqualTo(root.key());
+        assertThatThrownBy(() -> SignerFile.read(new TlsServer.Signer(file, "barley")))
+                .hasMessageContaining("ca-sign-pass");
+    }
+
+    @Test
+    void list_withAMisspeltOption_isRefusedWithItsLine() throws Exception {
+        Path list =
+                Files.writeString(folder.resolve("list"), "# sites\nsite.pem [verfy required]\n");
+        assertThatThrownBy(() -> CertificateFiles.list(list.toString(), CertificateSearch.DEFAULT))
+                .hasMessageStartingWith("line 2: unknown ssl keyword verfy");
+    }
+}

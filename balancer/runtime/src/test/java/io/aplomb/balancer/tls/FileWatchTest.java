@@ -1,0 +1,92 @@
+package io.aplomb.balancer.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Files that change on disk, each as a renewing program changes them. */
+class FileWatchTest {
+
+    private static final String SITE = "CN=www.example.test";
+    private static final String OTHER = "CN=other.example.test";
+
+    @TempDir private Path folder;
+
+    @Test
+    void fileRenamedOverTheOldOne_isTakenOver() throws Exception {
+        Path site = write("site.pem", "site-pkcs1.pem");
+        Watched watched = watch(site);
+        Files.move(write("site.pem.new", "other-sec1.pem"), site, StandardCopyOption.ATOMIC_MOVE);
+        watched.twoLooks();
+        assertThat(watched.shown()).isEqualTo(OTHER);
+    }
+
+    /** Kubernetes replaces the link {@code ..data} to the folder that holds the files. */
+    @Test
+    void linkOnTheWayToTheFile_thatLeadsElsewhere_isFollowed() throws Exception {
+        Files.createDirectories(folder.resolve("v1"));
+        Files.createDirectories(folder.resolve("v2"));
+        write("v1/site.pem", "site-pkcs1.pem");
+        write("v2/site.pem", "other-sec1.pem");
+        Path data = Files.createSymbolicLink(folder.resolve("..data"), Path.of("v1"));
+        Path site =
+                Files.createSymbolicLink(folder.resolve("site.pem"), Path.of("..data/site.pem"));
+        Watched watched = watch(site);
+        Path next = Files.createSymbolicLink(folder.resolve("..tmp"), Path.of("v2"));
+        Files.move(next, data, StandardCopyOption.ATOMIC_MOVE);
+        watched.twoLooks();
+        assertThat(watched.shown()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void halfAFile_isRefused_andTheWholeOneTakenOver() throws Exception {
+        Path site = write("site.pem", "site-pkcs1.pem");
+        Watched watched = watch(site);
+        String whole = LoadedTlsContextsTest.pem("other-sec1.pem");
+        Files.writeString(site, whole.substring(0, whole.length() / 2));
+        watched.twoLooks();
+        assertThat(watched.shown()).isEqualTo(SITE);
+        Files.writeString(site, whole);
+        watched.twoLooks();
+        assertThat(watched.shown()).isEqualTo(OTHER);
+    }
+
+    @Test
+    void fileThatIsNewInADirectory_isServed() throws Exception {
+        Path directory = Files.createDirectories(folder.resolve("certificates"));
+        write("certificates/a.pem", "site-pkcs1.pem");
+        Watched watched = watch(directory);
+        write("certificates/b.pem", "other-sec1.pem");
+        watched.twoLooks();
+        assertThat(watched.contexts().files().certificates())
+                .containsOnlyKeys(directory + "/a.pem", directory + "/b.pem");
+        assertThat(watched.shown()).isEqualTo(OTHER);
+    }
+
+    private Path write(String name, String resource) throws Exception {
+        return Files.writeString(folder.resolve(name), LoadedTlsContextsTest.pem(resource));
+    }
+
+    private static Watched watch(Path certificates) throws Exception {
+        LoadedTlsContexts contexts = LoadedTlsContextsTest.contexts(certificates);
+        return new Watched(contexts, new FileWatch(contexts));
+    }
+
+    private record Watched(LoadedTlsContexts contexts, FileWatch watch) {
+
+        /** A file is taken over when it stayed the same from one look to the next. */
+        void twoLooks() {
+            watch.look();
+            watch.look();
+        }
+
+        /** To a client that asks for the other site. */
+        String shown() throws Exception {
+            return LoadedTlsContextsTest.shownBy(contexts, "other.example.test");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.aplomb.balancer.tls.acme;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+class RenewalPlanTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    @Test
+    void certificate_isRenewedWhenAThirdOfItsLifeIsLeft() {
+        assertThat(RenewalPlan.of(START, START.plus(Duration.ofDays(90))).due())
+                .isEqualTo(START.plus(Duration.ofDays(60)));
+        assertThat(RenewalPlan.of(START, START.plus(Duration.ofDays(6))).due())
+                .isEqualTo(START.plus(Duration.ofDays(4)));
+    }
+
+    @Test
+    void pauses_doubleFromFiveMinutesToADay() {
+        RenewalPlan plan = RenewalPlan.first();
+        assertThat(plan.due()).isBefore(START);
+        Duration[] pauses = new Duration[12];
+        for (int failure = 0; failure < pauses.length; failure++) {
+            plan = plan.failed(START, null);
+            pauses[failure] = Duration.between(START, plan.due());
+        }
+        assertThat(pauses)
+                .startsWith(Duration.ofMinutes(5), Duration.ofMinutes(10), Duration.ofMinutes(20))
+                .endsWith(Duration.ofDays(1), Duration.ofDays(1))
+                .isSorted();
+    }
+
+    @Test
+    void authority_thatNamesATime_isNotAskedBefore() {
+        Instant later = START.plus(Duration.ofDays(3));
+        assertThat(RenewalPlan.first().failed(START, later).due()).isEqualTo(later);
+        assertThat(RenewalPlan.first().failed(START, START).due()).isAfter(START);
+    }
+
+    @Test
+    void certificate_dueWhenItIsIssued_isNotOrderedAgainAtOnce() {
+        Instant now = Instant.ofEpochSecond(1_000);
+        assertThat(RenewalPlan.of(Instant.EPOCH, now).issuedAt(now).due())
+                .isEqualTo(now.plusSeconds(3_600));
+    }
+}

@@ -1,0 +1,505 @@
+package io.aplomb.cluster.schedule;
+
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.rules.Scores;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What a state tells of nodes, resources and what was done with them, in the words and the elements
+ * of Pacemaker's {@code crm_mon}. Pure; reading it decides nothing.
+ */
+public final class StatusReport {
+    /** What nodes tell of themselves since Pacemaker 2.1.5. */
+    private static final String FEATURES = "#feature-set";
+
+    private final Cluster cluster;
+    private final Scope scope;
+
+    private StatusReport(Cluster cluster, Scope scope) {
+        this.cluster = cluster;
+        this.scope = scope;
+    }
+
+    /**
+     * What is shown of resources.
+     *
+     * @param inactive those that do not run, too
+     * @param each instance of a clone on a line of its own
+     * @param brief resources are counted by agent and node
+     */
+    public record Shown(boolean inactive, boolean each, boolean brief) {}
+
+    /**
+     * One operation that failed.
+     *
+     * @param entry of the history
+     */
+    public record Failure(String resource, String node, Element entry) {}
+
+    /**
+     * A constraint that keeps a resource away from a node.
+     *
+     * @param promotedOnly it may run there, but not promoted
+     */
+    public record Ban(String id, String resource, String node, int score, boolean promotedOnly) {}
+
+    /**
+     * What was done with a resource on a node.
+     *
+     * @param resource without the number of an instance, where the instances are all alike
+     * @param entry the name in the history
+     * @param operations entries of the history, the oldest first
+     * @param failCount INFINITY at most; 0 where nothing failed
+     * @param lastFailureS in seconds since 1970; 0 where it is not known
+     */
+    public record Done(
+            String resource,
+            String entry,
+            boolean orphan,
+            int migrationThreshold,
+            int failCount,
+            long lastFailureS,
+            List<Element> operations) {
+        /** Keeps a copy. */
+        public Done {
+            operations = List.copyOf(operations);
+        }
+    }
+
+    /** What was done with the resources of a node. */
+    public record NodeHistory(String node, String id, List<Done> resources) {
+        /** Keeps a copy. */
+        public NodeHistory {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /**
+     * One node.
+     *
+     * @param state in words, as {@code online}
+     * @param running a line for each resource that runs there, without the node's name
+     * @param element as in the XML
+     */
+    public record NodeLine(
+            String name, String id, String state, List<String> running, Element element) {
+        /** Keeps a copy. */
+        public NodeLine {
+            running = List.copyOf(running);
+        }
+    }
+
+    /** Reads a state. */
+    public static StatusReport of(Element cib, OffsetDateTime now) {
+        Cluster cluster = ConfigurationReader.read(cib, now);
+        new ConstraintReader(cluster).readLocations();
+        return new StatusReport(cluster, Scope.ALL);
+    }
+
+    /**
+     * The same of some nodes and resources only.
+     *
+     * @param node a name or a tag; empty for all
+     * @param resource a name or a tag; empty for all
+     */
+    public StatusReport only(String node, String resource) {
+        return new StatusReport(cluster, Scope.of(cluster, node, resource));
+    }
+
+    /** The cluster's properties, with the defaults. */
+    public Settings settings() {
+        return cluster.settings;
+    }
+
+    /** What is done without a majority, as a sentence of Pacemaker's. */
+    public String quorumPolicyInWords() {
+        return switch (cluster.settings.noQuorumPolicy()) {
+            case STOP -> "Stop ALL resources";
+            case FREEZE -> "Freeze resources";
+            case IGNORE -> "Ignore";
+            case DEMOTE -> "Demote promotable resources and stop all other resources";
+            case SUICIDE -> "Suicide";
+        };
+    }
+
+    /** What {@code no-quorum-policy} is, in Pacemaker's word. */
+    public String quorumPolicy() {
+        return cluster.settings.noQuorumPolicy().name().toLowerCase(java.util.Locale.ROOT);
+    }
+
+    /** Whether a fence device is configured. */
+    public boolean hasFenceDevice() {
+        return cluster.haveFenceDevice;
+    }
+
+    /** The node that leads, as the state has it. */
+    public Optional<NodeLine> leader() {
+        return new StatusReport(cluster, Scope.ALL)
+                .nodeLines().stream()
+                        .filter(node -> node.id().equals(cluster.cib.attribute("dc-uuid", "")))
+                        .findFirst();
+    }
+
+    /** How many instances of resources there are. */
+    public int instances() {
+        return StatusText.instances(cluster)[0];
+    }
+
+    /** How many of them are not to run. */
+    public int disabled() {
+        return StatusText.instances(cluster)[1];
+    }
+
+    /** How many of them nothing may be done with, because of a failure. */
+    public int blocked() {
+        return StatusText.instances(cluster)[2];
+    }
+
+    /** How many nodes there are, whatever is told of. */
+    public int nodeCount() {
+        return cluster.nodes.size();
+    }
+
+    /** The list of nodes: each line begins with {@code " * "}. */
+    public String nodes() {
+        return StatusText.nodes(cluster, scope);
+    }
+
+    /** The resources, in the same way. */
+    public String resources(Shown shown) {
+        return StatusText.resources(cluster, text(shown));
+    }
+
+    /** Those of which not all runs, with {@link #nodeLines} for the rest. */
+    public String inactiveResources(Shown shown) {
+        return StatusText.inactiveResources(cluster, text(shown));
+    }
+
+    private StatusText.Shown text(Shown shown) {
+        return new StatusText.Shown(true, shown.inactive(), shown.each(), shown.brief(), scope);
+    }
+
+    /** The nodes, one by one. */
+    public List<NodeLine> nodeLines() {
+        return cluster.nodes.stream()
+                .filter(node -> scope.hasNode(node.name))
+                .map(
+                        node ->
+                                new NodeLine(
+                                        node.name,
+                                        node.id,
+                                        StatusText.nodeState(cluster, node),
+                                        running(node)
+                                                .map(each -> StatusText.lineOn(cluster, each))
+                                                .toList(),
+                                        element(node)))
+                .toList();
+    }
+
+    private Stream<Primitive> running(Node node) {
+        return node.running.stream().filter(scope::has);
+    }
+
+    /** What runs on a node, counted by agent. */
+    public List<String> runningInBrief(String name) {
+        Node node = cluster.node(name);
+        return node == null ? List.of() : BriefText.linesOn(running(node).toList());
+    }
+
+    /** The attributes of a node that people set, sorted; none of a node that is not there. */
+    public Map<String, String> attributes(String name) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        Node node = cluster.node(name);
+        if (node != null && node.online) {
+            node.attributes.entrySet().stream()
+                    .filter(entry -> !isInternal(entry.getKey()))
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEach(entry -> shown.put(entry.getKey(), entry.getValue()));
+        }
+        return shown;
+    }
+
+    /**
+     * What an attribute would be if all hosts answered that a ping resource asks; empty for one
+     * that no such resource on the node sets.
+     */
+    public OptionalInt expected(String name, String attribute) {
+        Node node = cluster.node(name);
+        if (node == null) {
+            return OptionalInt.empty();
+        }
+        for (Primitive resource : node.running) {
+            if (List.of("ping", "pingd").contains(resource.xml.attribute("type", ""))) {
+                Map<String, String> parameters = Parameters.of(cluster, resource, node);
+                if (attribute.equals(parameters.getOrDefault("name", "pingd"))) {
+                    String hosts = parameters.getOrDefault("host_list", "").strip();
+                    int count = hosts.isEmpty() ? 0 : hosts.split("\\s+", -1).length;
+                    int each = Scores.parse(parameters.getOrDefault("multiplier", "1"));
+                    return OptionalInt.of(count * each);
+                }
+            }
+        }
+        return OptionalInt.empty();
+    }
+
+    private static boolean isInternal(String attribute) {
+        return attribute.startsWith("#")
+                || attribute.startsWith("fail-count-")
+                || attribute.startsWith("last-failure-")
+                || List.of("shutdown", "terminate", "standby").contains(attribute);
+    }
+
+    /** What was done on the nodes that are there, in the order of the state. */
+    public List<NodeHistory> histories() {
+        List<NodeHistory> all = new ArrayList<>();
+        for (Element state : cluster.status().children("node_state")) {
+            Node node = cluster.node(state.attribute("uname", ""));
+            if (node != null && node.online && scope.hasNode(node.name)) {
+                all.add(
+                        new NodeHistory(
+                                node.name,
+                                node.id,
+                                state
+                                        .childOrEmpty("lrm")
+                                        .childOrEmpty("lrm_resources")
+                                        .children()
+                                        .stream()
+                                        .map(resource -> done(node, resource))
+                                        .filter(done -> scope.hasName(done.resource()))
+                                        .toList()));
+            }
+        }
+        return all;
+    }
+
+    private Done done(Node node, Element history) {
+        List<Element> operations = new ArrayList<>(history.children("lrm_rsc_op"));
+        operations.removeIf(StatusReport::saysNothing);
+        operations.sort(Comparator.comparingInt(StatusReport::turn));
+        Resource found = cluster.find(history.id());
+        if (!(found instanceof Primitive primitive)) {
+            return new Done(
+                    history.id(), history.id(), found == null, Scores.INFINITY, 0, 0, operations);
+        }
+        FailCounts.Failures failures = new FailCounts(cluster).all(primitive, node);
+        return new Done(
+                Scope.shownName(primitive),
+                history.id(),
+                primitive.orphan,
+                primitive.migrationThreshold,
+                failures.count(),
+                failures.count() > 0 ? failures.lastS() : 0,
+                operations);
+    }
+
+    /** What is not answered yet has no number, and comes last. */
+    private static int turn(Element entry) {
+        int call = History.number(entry, "call-id", 0);
+        return call < 0 ? Integer.MAX_VALUE : call;
+    }
+
+    /** Messages to instances, and that nothing ran where nothing should. */
+    private static boolean saysNothing(Element entry) {
+        int rc = History.number(entry, "rc-code", 0);
+        return "notify".equals(entry.attribute("operation"))
+                || (History.isProbe(entry) && rc == OperationReader.RC_NOT_RUNNING);
+    }
+
+    /** Constraints that keep resources away from nodes, with what rules say now. */
+    public List<Ban> bans() {
+        List<Ban> bans = new ArrayList<>();
+        for (LocationConstraint constraint : cluster.locations) {
+            constraint
+                    .scores()
+                    .forEach(
+                            (node, score) -> {
+                                if (score < 0
+                                        && !constraint.fromHealth()
+                                        && scope.hasNode(node.name)
+                                        && scope.has(constraint.resource())) {
+                                    bans.add(
+                                            new Ban(
+                                                    constraint.id(),
+                                                    constraint.resource().id,
+                                                    node.name,
+                                                    score,
+                                                    constraint.role() == Role.PROMOTED));
+                                }
+                            });
+        }
+        return bans;
+    }
+
+    /** What failed on nodes that are there and still counts. */
+    public List<Failure> failures() {
+        return cluster.failures.stream()
+                .filter(failure -> failure.node().online && scope.hasNode(failure.node().name))
+                .filter(failure -> !isMasked(failure.operation()))
+                .map(
+                        failure ->
+                                new Failure(
+                                        resource(failure.operation()),
+                                        failure.node().name,
+                                        failure.operation()))
+                .filter(failure -> scope.hasName(failure.resource()))
+                .toList();
+    }
+
+    /** The resource in the name of an operation: {@code web_start_0}. */
+    private static String resource(Element operation) {
+        String key = operation.attribute("operation_key", operation.id());
+        return key.replaceFirst("_(migrate_to|migrate_from|[a-zA-Z-]+)_[0-9]+$", "");
+    }
+
+    /** A probe where the agent is not installed says that nothing runs there. */
+    private static boolean isMasked(Element operation) {
+        int rc = History.number(operation, "rc-code", 0);
+        return History.isProbe(operation)
+                && (rc == OperationReader.RC_NOT_INSTALLED || rc == OperationReader.RC_INVALID);
+    }
+
+    /** The set of features of a node; one that runs this program has that of this program. */
+    private String features(Node node) {
+        String told = node.attributes.get(FEATURES);
+        if (told != null) {
+            return told;
+        }
+        return "aplomb".equals(cluster.settings.all().get("cluster-infrastructure"))
+                ? NodeStates.FEATURE_SET
+                : "<3.15.1";
+    }
+
+    private Element element(Node node) {
+        return Element.of("node", Map.of())
+                .with("name", node.name)
+                .with("id", node.id)
+                .with("online", Boolean.toString(node.online))
+                .with("standby", Boolean.toString(node.standby))
+                .with("standby_onfail", Boolean.toString(node.standbyOnFail))
+                .with("maintenance", Boolean.toString(node.maintenance))
+                .with("pending", Boolean.toString(node.pending))
+                .with("unclean", Boolean.toString(node.unclean))
+                .with("health", health(node))
+                .with("feature_set", features(node))
+                .with("shutdown", Boolean.toString(node.shutdown))
+                .with("expected_up", Boolean.toString(node.expectedUp))
+                .with("is_dc", Boolean.toString(node.dc))
+                .with("resources_running", Integer.toString(node.running.size()))
+                .with("type", node.remote ? "remote" : node.pingOnly ? "ping" : "member");
+    }
+
+    private String health(Node node) {
+        return switch (StatusText.NodeHealth.worst(cluster, node)) {
+            case -1 -> "red";
+            case 0 -> "yellow";
+            default -> "green";
+        };
+    }
+
+    /** The resources as elements. */
+    public List<Element> resourceElements() {
+        return elements(resource -> !resource.orphan || resource.isActive(false));
+    }
+
+    /** Those of which not all runs, with {@link #runningElements} for the rest. */
+    public List<Element> inactiveResourceElements() {
+        return elements(resource -> !resource.orphan && !resource.isActive(true));
+    }
+
+    private List<Element> elements(Predicate<Resource> shown) {
+        return cluster.resources.stream()
+                .filter(shown)
+                .filter(scope::has)
+                .filter(resource -> !resource.isActive(false) || scope.isPlaceOf(resource))
+                .map(this::element)
+                .toList();
+    }
+
+    /** What runs on a node. */
+    public List<Element> runningElements(String name) {
+        Node node = cluster.node(name);
+        return node == null ? List.of() : running(node).map(this::element).toList();
+    }
+
+    private Element element(Resource resource) {
+        return switch (resource) {
+            case Primitive primitive -> element(primitive);
+            case Group group ->
+                    Element.of("group", Map.of())
+                            .with("id", group.id)
+                            .with("number_resources", Integer.toString(group.members.size()))
+                            .with("managed", Boolean.toString(group.managed))
+                            .with("disabled", Boolean.toString(StatusText.isDisabled(group)))
+                            .withChildren(
+                                    group.members.stream()
+                                            .filter(scope::has)
+                                            .map(this::element)
+                                            .toList());
+            case CloneSet clone -> element(clone);
+        };
+    }
+
+    private Element element(CloneSet clone) {
+        Element element =
+                Element.of("clone", Map.of())
+                        .with("id", clone.id)
+                        .with("multi_state", Boolean.toString(clone.promotable))
+                        .with("unique", Boolean.toString(clone.unique))
+                        .with("managed", Boolean.toString(clone.managed))
+                        .with("disabled", Boolean.toString(StatusText.isDisabled(clone)))
+                        .with("failed", Boolean.toString(clone.failed))
+                        .with("failure_ignored", Boolean.toString(clone.failureIgnored));
+        String target = clone.meta("target-role");
+        return (target == null ? element : element.with("target_role", target))
+                .withChildren(clone.instances.stream().map(this::element).toList());
+    }
+
+    private Element element(Primitive primitive) {
+        Role role = primitive.role;
+        if (role == Role.STARTED && primitive.top().promotable) {
+            role = Role.UNPROMOTED;
+        }
+        String pending = StatusText.pendingRole(cluster, primitive);
+        Element element =
+                Element.of("resource", Map.of())
+                        .with("id", primitive.unique ? primitive.id : primitive.baseId())
+                        .with("resource_agent", primitive.agent())
+                        .with(
+                                "role",
+                                pending != null
+                                        ? pending
+                                        : (role == Role.UNKNOWN ? Role.STOPPED : role).text());
+        String target = primitive.meta("target-role");
+        if (target != null) {
+            element = element.with("target_role", target);
+        }
+        List<Element> places =
+                primitive.runningOn.stream()
+                        .map(
+                                node ->
+                                        Element.of("node", Map.of())
+                                                .with("name", node.name)
+                                                .with("id", node.id)
+                                                .with("cached", Boolean.toString(node.online)))
+                        .toList();
+        element =
+                element.with("active", Boolean.toString(primitive.isActive(true)))
+                        .with("orphaned", Boolean.toString(primitive.orphan))
+                        .with("blocked", Boolean.toString(primitive.blocked))
+                        .with("managed", Boolean.toString(primitive.managed))
+                        .with("failed", Boolean.toString(primitive.failed))
+                        .with("failure_ignored", Boolean.toString(primitive.failureIgnored))
+                        .with("nodes_running_on", Integer.toString(places.size()));
+        boolean looked = Task.MONITOR.equals(primitive.pendingTask);
+        return (looked ? element.with("pending", "Monitoring") : element).withChildren(places);
+    }
+}

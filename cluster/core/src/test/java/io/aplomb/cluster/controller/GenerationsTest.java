@@ -1,0 +1,180 @@
+package io.aplomb.cluster.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Two nodes that went on alone, one after the other, and come again. */
+class GenerationsTest {
+    private static final long MS = 1_000_000;
+
+    private final Controller node = new Controller("n1", "process", Map.of(), 0);
+    private long nowMs = 1;
+
+    /** n1 is the only voter of a generation in which n2 has no voice. */
+    private static ClusterState alone(long generation) {
+        return state(generation, Member.Kind.LISTENER);
+    }
+
+    private static ClusterState state(long generation, Member.Kind other) {
+        Member n1 = new Member("n1", 1, "a", Member.Kind.VOTER, List.of("10.0.0.1"), 1, 2);
+        Member n2 = new Member("n2", 2, "b", other, List.of("10.0.0.2"), 1, 2);
+        return ClusterState.initial(new Membership("c", "id", generation, List.of(n1, n2)))
+                .ledBy("n1", 1);
+    }
+
+    private List<Effect> on(Input... inputs) {
+        List<Effect> effects = new ArrayList<>();
+        for (Input input : inputs) {
+            Now now = new Now(nowMs * MS, 1_700_000_000_000L + nowMs, ZoneOffset.UTC);
+            effects.addAll(node.on(input, now));
+        }
+        return effects;
+    }
+
+    private List<Effect> after(long ms) {
+        nowMs += ms;
+        return on(new Input.Tick());
+    }
+
+    /** As from one that has heard nothing yet. */
+    private static Message.Generation told(long number, boolean alone) {
+        return new Message.Generation(number, alone, 0, true);
+    }
+
+    private static boolean comes(List<Effect> effects) {
+        return effects.stream()
+                .anyMatch(
+                        effect ->
+                                effect instanceof Effect.Submit submit
+                                        && submit.command() instanceof Command.NodeUp);
+    }
+
+    @Test
+    void survivorThatStartsAgain_runsNothing_beforeAPersonSaysThatTheOtherIsOff() {
+        List<Effect> effects = on(new Input.Restored(alone(7)), new Input.Leads(3));
+        assertThat(comes(effects)).isFalse();
+        assertThat(effects)
+                .anyMatch(
+                        effect ->
+                                effect instanceof Effect.Report report
+                                        && report.event().text().contains("stonith confirm n2"));
+        assertThat(comes(after(60_000))).isFalse();
+
+        assertThat(comes(on(new Input.Confirmed("n2")))).isTrue();
+    }
+
+    @Test
+    void survivorThatStartsAgain_takesPart_whenTheOtherWasSwitchedOff_notOn() {
+        var _ = on(new Input.Restored(alone(7)), new Input.Leads(3));
+        assertThat(comes(on(fenced("on")))).isFalse();
+        assertThat(comes(on(fenced("off")))).isTrue();
+    }
+
+    private static Input fenced(String action) {
+        return new Input.FencingFinished(
+                new FencingRecord("n2", action, "device", "n1", true, 0, ""));
+    }
+
+    @Test
+    void survivorThatStartsAgain_takesPart_whenTheOtherHasItsVoiceBack() {
+        assertThat(comes(on(new Input.Restored(alone(7)), new Input.Leads(3)))).isFalse();
+        assertThat(comes(on(new Input.Restored(state(7, Member.Kind.VOTER))))).isTrue();
+    }
+
+    @Test
+    void whoMeetsAYoungerGeneration_beginsAnew_once() {
+        var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
+        Input told = new Input.Received("n2", told(9, true));
+        assertThat(on(told)).contains(new Effect.BeginAnew(9));
+        assertThat(on(told)).doesNotContain(new Effect.BeginAnew(9));
+    }
+
+    @Test
+    void whoHasBegunAnew_isBack_andNobodyElse() {
+        var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
+        assertThat(node.isOfThisGeneration("n2")).isFalse();
+        var _ = on(new Input.Received("n2", told(1, false)));
+        assertThat(node.isOfThisGeneration("n2")).isFalse();
+        var _ = on(new Input.Received("n2", told(7, false)));
+        assertThat(node.isOfThisGeneration("n2")).isTrue();
+        var _ = on(new Input.PeerDown("n2", Input.Loss.SILENCE));
+        assertThat(node.isOfThisGeneration("n2")).isFalse();
+    }
+
+    @Test
+    void logThatIsGoneThrough_tellsNothingOfTheGeneration() {
+        var _ = on(new Input.Restored(alone(7)), new Input.Restored(state(1, Member.Kind.VOTER)));
+        Input told = new Input.Received("n2", told(7, false));
+        assertThat(on(told)).doesNotContain(new Effect.BeginAnew(7));
+    }
+
+    @Test
+    void generation_isToldUntilItIsAnswered_andAgainWhenItChanges() {
+        var _ = on(new Input.Restored(alone(7)));
+        assertThat(messages(on(new Input.PeerUp("n2")))).hasSize(1);
+        assertThat(messages(after(1000))).as("it got lost").hasSize(1);
+
+        Message.Generation mine = messages(after(1000)).getFirst();
+        assertThat(mine.asks()).isTrue();
+        var answer = new Message.Generation(7, false, mine.standing(), true);
+        assertThat(messages(on(new Input.Received("n2", answer))))
+                .containsExactly(new Message.Generation(7, true, answer.standing(), false));
+        assertThat(messages(after(1000))).isEmpty();
+
+        var _ = on(new Input.Restored(state(7, Member.Kind.VOTER)));
+        assertThat(messages(after(1000))).as("it is not alone any more").hasSize(1);
+    }
+
+    private static List<Message.Generation> messages(List<Effect> effects) {
+        return effects.stream()
+                .filter(Effect.Send.class::isInstance)
+                .map(effect -> (Message.Generation) ((Effect.Send) effect).message())
+                .toList();
+    }
+
+    @Test
+    void twins_oneGivesWay() {
+        var _ = on(new Input.Restored(alone(7)), new Input.PeerUp("n2"));
+        Input worse = new Input.Received("n2", told(7, true));
+        assertThat(on(worse)).doesNotContain(new Effect.BeginAnew(7));
+        Input better = new Input.Received("n0", told(7, true));
+        assertThat(on(better)).contains(new Effect.BeginAnew(7));
+    }
+
+    @Test
+    void whoHasJustStarted_doesNotGoOnAlone_whenTheOtherDies() {
+        assertThat(goesOnAfterADeath(false)).isFalse();
+    }
+
+    @Test
+    void whoWasOneClusterWithTheOther_goesOnAlone_whenItDies() {
+        assertThat(goesOnAfterADeath(true)).isTrue();
+    }
+
+    private boolean goesOnAfterADeath(boolean met) {
+        var _ = on(new Input.Restored(state(1, Member.Kind.VOTER)), new Input.PeerUp("n2"));
+        if (met) {
+            var _ = on(new Input.Follows("n2", 1), new Input.Follows(null, 1));
+        }
+        nowMs += 1000;
+        List<Effect> effects = on(new Input.PeerDown("n2", Input.Loss.PROCESS_DEATH));
+        effects.addAll(after(1000));
+        return effects.stream().anyMatch(Effect.GoOnAlone.class::isInstance);
+    }
+
+    @Test
+    void messages_areReadAsTheyWereWritten() {
+        for (Message message :
+                List.of(
+                        new Message.Generation(9, true, 5, false),
+                        told(1, false),
+                        new Message.Barred("node", 1, 2, -3))) {
+            assertThat(Message.decode(message.encode())).isEqualTo(message);
+        }
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.aplomb.cluster.controller;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>io.aplomb</groupId>
+        <artifactId>aplomb</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <relativePath>../../pom.xml</relativePath>
+    </parent>
+
+    <artifactId>aplomb-cluster-runtime</artifactId>
+    <description>Cluster: replicated store, heartbeats, resource agents, watchdog, and the cluster commands.</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-base</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-linux</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-host</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-cluster-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.slf4j</groupId>
+            <artifactId>slf4j-api</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>info.picocli</groupId>
+            <artifactId>picocli</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.eclipse.angus</groupId>
+            <artifactId>angus-mail</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-server</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-grpc</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.ratis</groupId>
+            <artifactId>ratis-metrics-default</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.bouncycastle</groupId>
+            <artifactId>bcpkix-jdk18on</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.snmp4j</groupId>
+            <artifactId>snmp4j</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-testkit</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.aplomb</groupId>
+            <artifactId>aplomb-lab-core</artifactId>
+            <scope>test</scope>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,115 @@
+package io.aplomb.cluster.agent;
+
+import io.aplomb.cluster.agent.ProcessParameters.Refused;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The parameters of {@code aplomb:Tomcat}. Pure.
+ *
+ * @param home CATALINA_HOME, which instances share
+ * @param base CATALINA_BASE, of this instance alone
+ * @param address it listens on
+ * @param war an application, as an archive or a directory; empty for those in {@code base/webapps}
+ * @param context the path of that application; empty for all paths
+ * @param health the path that is asked
+ * @param javaOptions of the Java machine
+ */
+record TomcatParameters(
+        Path home,
+        Path base,
+        Listener address,
+        Optional<Path> war,
+        String context,
+        String health,
+        List<String> javaOptions) {
+
+    private static final int HIGHEST_PORT = 65_535;
+    private static final String ALL_ADDRESSES = "0.0.0.0";
+
+    /** Where it listens. */
+    record Listener(String address, int port) {
+
+        /** An address that reaches it from this machine. */
+        String reachable() {
+            return address.equals(ALL_ADDRESSES) ? "127.0.0.1" : address;
+        }
+    }
+
+    TomcatParameters {
+        javaOptions = List.copyOf(javaOptions);
+    }
+
+    static TomcatParameters of(AgentPlaces places, AgentCall call) throws Refused {
+        Path home = path(call, "home").orElseThrow(() -> new Refused("parameter home is missing"));
+        Path usualBase =
+                places.state().resolve("tomcat").resolve(call.resource().replace(':', '-'));
+        Listener listener = new Listener(call.parameter("address", ALL_ADDRESSES), port(call));
+        List<String> options = new ArrayList<>();
+        options.add("-Daplomb.address=" + listener.address());
+        options.add("-Daplomb.port=" + listener.port());
+        options.add("-DjvmRoute=" + call.parameter("route", call.resource()));
+        options.addAll(CommandWords.split(call.parameter("java_opts", "")));
+        return new TomcatParameters(
+                home,
+                path(call, "base").orElse(usualBase),
+                listener,
+                path(call, "war"),
+                call.parameter("context", "").replaceAll("^/+|/+$", ""),
+                health(call),
+                options);
+    }
+
+    private static Optional<Path> path(AgentCall call, String name) throws Refused {
+        Optional<Path> path = call.parameter(name).map(Path::of);
+        if (path.isPresent() && !path.get().isAbsolute()) {
+            throw new Refused(name + ": " + path.get() + " is not an absolute path");
+        }
+        return path;
+    }
+
+    private static int port(AgentCall call) throws Refused {
+        String text = call.parameter("port", "8080");
+        int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
+        if (port < 1 || port > HIGHEST_PORT) {
+            throw new Refused("port: " + text + " is no number from 1 to " + HIGHEST_PORT);
+        }
+        return port;
+    }
+
+    private static String health(AgentCall call) throws Refused {
+        String path = call.parameter("health", "/");
+        if (!path.startsWith("/") || path.chars().anyMatch(c -> c <= ' ')) {
+            throw new Refused("health: " + path + " is no path like /health");
+        }
+        return path;
+    }
+
+    /** How {@code catalina.sh} is run in the place of a program. */
+    ProcessParameters process(AgentCall call) throws Refused {
+        TreeMap<String, String> environment = new TreeMap<>();
+        environment.put("JAVA_HOME", call.parameter("java_home", System.getProperty("java.home")));
+        environment.put("CATALINA_HOME", home.toString());
+        environment.put("CATALINA_BASE", base.toString());
+        // The script evaluates it once more, as sh does.
+        environment.put(
+                "CATALINA_OPTS",
+                javaOptions.stream()
+                        .map(option -> "'" + option.replace("'", "'\\''") + "'")
+                        .collect(Collectors.joining(" ")));
+        environment.putAll(ProcessParameters.environment(call.parameter("environment", "")));
+        return new ProcessParameters(
+                List.of(home.resolve("bin/catalina.sh").toString(), "run"),
+                List.of(),
+                ProcessParameters.user(call),
+                call.parameter("group", ""),
+                "/",
+                environment,
+                call.parameter("log", ""),
+                "");
+    }
+}

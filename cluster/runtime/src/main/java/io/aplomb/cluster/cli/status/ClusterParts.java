@@ -1,0 +1,198 @@
+package io.aplomb.cluster.cli.status;
+
+import io.aplomb.api.platform.ClusterPart;
+import io.aplomb.api.platform.ClusterPart.LinkPart;
+import io.aplomb.api.platform.ClusterPart.NodePart;
+import io.aplomb.api.platform.ClusterPart.NodeState;
+import io.aplomb.api.platform.ClusterPart.ResourcePart;
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.NodeView;
+import io.aplomb.cluster.node.NodeView.MemberView;
+import io.aplomb.cluster.schedule.StatusReport;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** From the cluster's state to its part of the platform's picture. Pure. */
+public final class ClusterParts {
+
+    private ClusterParts() {}
+
+    /**
+     * The cluster as one of its nodes sees it.
+     *
+     * @param state what is agreed on
+     * @param view how the node and its links stand
+     */
+    public static ClusterPart of(ClusterState state, NodeView view, Instant now) {
+        StatusReport report = Snapshot.of(state, view.hasQuorum(), now).report();
+        return new ClusterPart(
+                view.hasQuorum(),
+                trouble(report, view),
+                view.leader(),
+                report.settings().fencingEnabled() && report.hasFenceDevice(),
+                nodes(report, state, view),
+                resources(report));
+    }
+
+    /** A cluster whose node does not run here, and of which no other node tells anything. */
+    public static ClusterPart silent(List<Member> members, String trouble) {
+        return new ClusterPart(
+                false,
+                trouble,
+                "",
+                false,
+                members.stream()
+                        .map(
+                                member ->
+                                        new NodePart(
+                                                member.name(),
+                                                NodeState.OFFLINE,
+                                                member.kind() == Member.Kind.WITNESS,
+                                                List.of()))
+                        .toList(),
+                List.of());
+    }
+
+    private static String trouble(StatusReport report, NodeView view) {
+        if (view.lackOfQuorum().isPresent()) {
+            return view.lackOfQuorum().get();
+        }
+        if (view.leader().isEmpty()) {
+            return "nobody leads the cluster at the moment";
+        }
+        return report.settings().all().getOrDefault("maintenance-mode", "").equals("true")
+                ? "maintenance-mode is on: the cluster starts and stops nothing"
+                : "";
+    }
+
+    private static List<NodePart> nodes(StatusReport report, ClusterState state, NodeView view) {
+        Map<String, NodePart> nodes = new LinkedHashMap<>();
+        for (Member member : state.membership().members()) {
+            boolean up = state.isUp(member.name()) || isReachable(view, member.name());
+            nodes.put(
+                    member.name(),
+                    new NodePart(
+                            member.name(),
+                            up ? NodeState.ONLINE : NodeState.OFFLINE,
+                            member.kind() == Member.Kind.WITNESS,
+                            links(view, member.name())));
+        }
+        for (StatusReport.NodeLine line : report.nodeLines()) {
+            NodePart member = nodes.get(line.name());
+            if (member == null || !member.witness()) {
+                nodes.put(
+                        line.name(),
+                        new NodePart(
+                                line.name(),
+                                nodeState(line.element()),
+                                false,
+                                links(view, line.name())));
+            }
+        }
+        return List.copyOf(nodes.values());
+    }
+
+    private static boolean isReachable(NodeView view, String name) {
+        return view.members().stream()
+                .anyMatch(member -> member.name().equals(name) && member.reachable());
+    }
+
+    private static NodeState nodeState(Element node) {
+        if (is(node, "unclean")) {
+            return NodeState.UNCLEAN;
+        }
+        if (is(node, "pending")) {
+            return NodeState.PENDING;
+        }
+        if (!is(node, "online")) {
+            return NodeState.OFFLINE;
+        }
+        if (is(node, "maintenance")) {
+            return NodeState.MAINTENANCE;
+        }
+        return is(node, "standby") || is(node, "standby_onfail")
+                ? NodeState.STANDBY
+                : NodeState.ONLINE;
+    }
+
+    /** A node knows its own links; those of others it is told by them. */
+    private static List<LinkPart> links(NodeView view, String of) {
+        return of.equals(view.self()) ? links(view) : List.of();
+    }
+
+    /** The links of the node that has this view. */
+    public static List<LinkPart> links(NodeView view) {
+        List<LinkPart> links = new ArrayList<>();
+        for (MemberView member : view.members()) {
+            member.links()
+                    .forEach(
+                            link ->
+                                    links.add(
+                                            new LinkPart(
+                                                    member.name(),
+                                                    link.network(),
+                                                    link.up(),
+                                                    link.roundTripUs())));
+        }
+        return links;
+    }
+
+    private static List<ResourcePart> resources(StatusReport report) {
+        Map<String, String> failures =
+                report.failures().stream()
+                        .collect(
+                                Collectors.toMap(
+                                        StatusReport.Failure::resource,
+                                        failure ->
+                                                new Operation(failure.entry())
+                                                        .failure(
+                                                                failure.resource(), failure.node()),
+                                        (_, newer) -> newer));
+        List<ResourcePart> parts = new ArrayList<>();
+        report.resourceElements().forEach(element -> collect(element, "", failures, parts));
+        return parts;
+    }
+
+    /** What can be moved as a whole is named: of a group in a clone, the clone. */
+    private static void collect(
+            Element element, String in, Map<String, String> failures, List<ResourcePart> parts) {
+        if (!element.is("resource")) {
+            String top = in.isEmpty() ? element.id() : in;
+            element.children().forEach(child -> collect(child, top, failures, parts));
+            return;
+        }
+        parts.add(
+                new ResourcePart(
+                        element.id(),
+                        element.attribute("resource_agent", ""),
+                        in,
+                        element.attribute("role", ""),
+                        element.children("node").stream()
+                                .map(node -> node.attribute("name", ""))
+                                .toList(),
+                        is(element, "managed"),
+                        trouble(element, failures.getOrDefault(element.id(), ""))));
+    }
+
+    private static String trouble(Element resource, String failure) {
+        if (is(resource, "blocked")) {
+            return failure.isEmpty()
+                    ? "it is left alone after a failure"
+                    : failure + "; it is left alone";
+        }
+        if (!failure.isEmpty()) {
+            return failure;
+        }
+        return "Stopped".equals(resource.attribute("target_role")) ? "it is disabled" : "";
+    }
+
+    private static boolean is(Element element, String attribute) {
+        return "true".equals(element.attribute(attribute));
+    }
+}

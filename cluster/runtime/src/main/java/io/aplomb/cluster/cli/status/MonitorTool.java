@@ -1,0 +1,150 @@
+package io.aplomb.cluster.cli.status;
+
+import io.aplomb.cluster.cib.CibWriter;
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.cli.ElementJson;
+import io.aplomb.cluster.cli.LiveCluster;
+import io.aplomb.cluster.cli.Tool;
+import io.aplomb.cluster.cli.ToolCall;
+import io.aplomb.cluster.schedule.StatusReport;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+
+/** The program {@code crm_mon}. */
+public final class MonitorTool implements Tool {
+    private static final String HELP =
+            """
+            Usage:
+              crm_mon [-1] [OPTION]...
+
+            How the cluster is. Without -1 and without another form it is shown live, as by
+            aplomb top.
+
+              -1, --one-shot              once, then end
+              -s, --simple-status         one line, for programs that watch
+              -r, --inactive              resources that do not run, too
+              -n, --group-by-node         resources below their nodes
+              -b, --brief                 resources counted by agent
+              -R, --show-detail           numbers of nodes, instances one by one
+              -f, --failcounts            how often resources failed
+              -o, --operations            what was done with resources
+              -t, --timing-details        the same with times
+              -A, --show-node-attributes  attributes of nodes
+              -c, --tickets               permissions of several sites
+              -L[PREFIX], --neg-locations[=PREFIX]
+                                          constraints that keep resources away from nodes
+              -m[0-3], --fence-history[=0-3]
+                                          fencing: none, what failed, what succeeded too
+              -D, --hide-headers          without the summary
+              -Q, --quiet                 without times
+              --node=NODE, --resource=RESOURCE
+                                          of this one only, or of what a tag names
+              -I, --include=SECTIONS, -U, --exclude=SECTIONS
+                                          'list' names them
+              --output-as=console|text|xml|html|json, --output-to=FILE
+              --html-title=TITLE, --html-stylesheet=URI, --html-cgi
+            """;
+
+    private final InstantSource clock;
+    private final Tool live;
+
+    /**
+     * @param live shows it as it changes
+     */
+    public MonitorTool(InstantSource clock, Tool live) {
+        this.clock = clock;
+        this.live = live;
+    }
+
+    @Override
+    public int run(ToolCall call) throws CommandFailure, InterruptedException {
+        MonitorArguments arguments = MonitorArguments.parse(call.words());
+        if (arguments.help || arguments.version) {
+            call.print(arguments.help ? HELP : "Pacemaker 2.1.5 (aplomb)\n");
+            return 0;
+        }
+        boolean once = arguments.once || arguments.simple || !arguments.form.equals("console");
+        if (!once && call.caller().request().isTerminal() && call.cluster().isLive()) {
+            return live.run(call);
+        }
+        Snapshot snapshot = snapshot(call, clock).only(arguments.node, arguments.resource);
+        String text = text(arguments, snapshot, call);
+        if (arguments.to.isPresent() && !arguments.to.get().equals("-")) {
+            write(call, arguments.to.get(), text);
+        } else {
+            call.print(text);
+        }
+        return arguments.simple && text.startsWith("CLUSTER WARN") ? 1 : 0;
+    }
+
+    private static void write(ToolCall call, String path, String text) throws CommandFailure {
+        try {
+            call.caller().writeFile(path, text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException refused) {
+            throw CommandFailure.because("%s: %s".formatted(path, refused.getMessage()));
+        }
+    }
+
+    /** How the cluster, or the file, is now. */
+    static Snapshot snapshot(ToolCall call, InstantSource clock)
+            throws CommandFailure, InterruptedException {
+        return call.cluster() instanceof LiveCluster running
+                ? Snapshot.of(running.state(), running.node().view().hasQuorum(), clock.instant())
+                : Snapshot.of(call.cluster().cib(), clock.instant());
+    }
+
+    private static String text(MonitorArguments arguments, Snapshot snapshot, ToolCall call)
+            throws CommandFailure {
+        if (arguments.simple) {
+            return simple(snapshot.report());
+        }
+        String request = ("crm_mon " + String.join(" ", call.words())).strip();
+        return switch (arguments.form) {
+            case "console", "text" -> MonitorText.of(snapshot, arguments.view());
+            case "xml" ->
+                    CibWriter.write(
+                            arguments.plainRoot
+                                    ? MonitorXml.old(snapshot, arguments.view())
+                                    : MonitorXml.of(snapshot, request, arguments.view()));
+            case "json" -> ElementJson.of(MonitorXml.of(snapshot, request, arguments.view()));
+            case "html" ->
+                    (arguments.cgi ? "Content-Type: text/html\n\n" : "")
+                            + MonitorHtml.of(
+                                    MonitorText.of(snapshot, arguments.view()),
+                                    arguments.title,
+                                    arguments.stylesheet);
+            default ->
+                    throw MonitorArguments.usage(
+                            "Invalid output format '"
+                                    + arguments.form
+                                    + "': it is console, text, xml, html or json");
+        };
+    }
+
+    /** One line, as programs that watch want it. */
+    private static String simple(StatusReport report) {
+        long online =
+                report.nodeLines().stream()
+                        .filter(node -> "true".equals(node.element().attribute("online")))
+                        .count();
+        String bad =
+                String.join(
+                        ", ",
+                        report.nodeLines().stream()
+                                .filter(node -> !"true".equals(node.element().attribute("online")))
+                                .map(node -> "offline node: " + node.name())
+                                .toList());
+        if (report.leader().isEmpty()) {
+            bad = bad.isEmpty() ? "No DC" : "No DC, " + bad;
+        }
+        return bad.isEmpty()
+                ? "CLUSTER OK: %d node%s online, %d resource instance%s configured%n"
+                        .formatted(
+                                online,
+                                online == 1 ? "" : "s",
+                                report.instances(),
+                                report.instances() == 1 ? "" : "s")
+                : "CLUSTER WARN: " + bad + "\n";
+    }
+}

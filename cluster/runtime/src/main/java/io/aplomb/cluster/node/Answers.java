@@ -1,0 +1,45 @@
+package io.aplomb.cluster.node;
+
+import io.aplomb.cluster.node.ClusterNode.UnavailableException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/** What a node answers later: a failure is always an {@link UnavailableException}. */
+final class Answers {
+    private Answers() {}
+
+    /** Done on a thread of its own; what is thrown is told as "cannot answer now". */
+    static <T> CompletableFuture<T> onThread(Callable<T> work) {
+        CompletableFuture<T> answer = new CompletableFuture<>();
+        Thread.ofVirtual()
+                .start(
+                        () -> {
+                            try {
+                                answer.complete(work.call());
+                            } catch (Exception refused) {
+                                answer.completeExceptionally(unavailable(refused));
+                            }
+                        });
+        return answer;
+    }
+
+    static <T> CompletableFuture<T> answered(CompletableFuture<T> from) {
+        return from.exceptionallyCompose(
+                failure -> CompletableFuture.failedFuture(unavailable(failure)));
+    }
+
+    private static Throwable unavailable(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException || failure instanceof ExecutionException
+                        ? failure.getCause()
+                        : failure;
+        return cause instanceof UnavailableException
+                ? cause
+                : new UnavailableException(
+                        cause == null || cause.getMessage() == null
+                                ? "the cluster does not answer"
+                                : cause.getMessage());
+    }
+}

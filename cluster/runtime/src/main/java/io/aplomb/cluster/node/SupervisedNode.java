@@ -1,0 +1,168 @@
+package io.aplomb.cluster.node;
+
+import io.aplomb.cluster.controller.ClusterState;
+import io.aplomb.cluster.controller.Command;
+import io.aplomb.cluster.controller.FencingRecord;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.controller.Membership;
+import io.aplomb.cluster.controller.Reply;
+import io.aplomb.cluster.store.Store;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node that begins anew by itself when the others went on without it. */
+final class SupervisedNode implements ClusterNode {
+    private static final Logger LOG = LoggerFactory.getLogger(SupervisedNode.class);
+
+    private static final long PAUSE_MS = 5_000;
+
+    private final Path state;
+    private final NodeSettings settings;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile LiveNode node;
+    private boolean stopped;
+
+    SupervisedNode(Path state, NodeSettings settings) throws IOException {
+        this.state = state;
+        this.settings = settings;
+        this.node = LiveNode.start(state, settings, this::beginAnew);
+    }
+
+    /** As often as it takes: until then this machine does nothing for its cluster. */
+    private void beginAnew(long generation) {
+        boolean emptied = false;
+        try {
+            while (!isStopped()) {
+                try {
+                    emptied = emptied || empty(generation);
+                    startAnew();
+                    return;
+                } catch (IOException refused) {
+                    LOG.error("this node cannot begin anew yet: {}", refused.getMessage());
+                }
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+            }
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private boolean isStopped() {
+        lock.lock();
+        try {
+            return stopped;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Nothing is left of the node but its name and its place in the cluster. */
+    private boolean empty(long generation) throws IOException, InterruptedException {
+        lock.lock();
+        try {
+            if (stopped) {
+                return false; // the directory may be another node's by now
+            }
+            node.stopHere();
+            NodeFiles files = new NodeFiles(state);
+            Membership old = files.membership().orElse(node.state().membership());
+            files.beginAnew();
+            Store.wipe(files.store());
+            files.write(after(old, node.self(), generation));
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void startAnew() throws IOException {
+        lock.lock();
+        try {
+            if (!stopped) {
+                node = LiveNode.start(state, settings, this::beginAnew);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** It has no voice before the others have called it in. */
+    private static Membership after(Membership old, String self, long generation) {
+        List<Member> members = new ArrayList<>();
+        for (Member member : old.members()) {
+            boolean me = member.name().equals(self);
+            members.add(me ? member.begunWith(generation).as(Member.Kind.LISTENER) : member);
+        }
+        return new Membership(old.cluster(), old.id(), generation, members);
+    }
+
+    @Override
+    public String self() {
+        return node.self();
+    }
+
+    @Override
+    public ClusterState state() {
+        return node.state();
+    }
+
+    @Override
+    public CompletableFuture<ClusterState> settled() {
+        return node.settled();
+    }
+
+    @Override
+    public CompletableFuture<Reply> submit(Command command) {
+        return node.submit(command);
+    }
+
+    @Override
+    public CompletableFuture<Reply> changeMembership(Membership known, Membership wanted) {
+        return node.changeMembership(known, wanted);
+    }
+
+    @Override
+    public NodeView view() {
+        return node.view();
+    }
+
+    @Override
+    public CompletableFuture<Boolean> idle(Duration limit) {
+        return node.idle(limit);
+    }
+
+    @Override
+    public CompletableFuture<AgentRun> debug(AgentCall call) {
+        return node.debug(call);
+    }
+
+    @Override
+    public CompletableFuture<FencingRecord> fence(String target, String action, Duration limit) {
+        return node.fence(target, action, limit);
+    }
+
+    @Override
+    public Subscription subscribe(Consumer<NodeEvent> listener) {
+        return node.subscribe(listener);
+    }
+
+    @Override
+    public boolean stop(Duration limit) {
+        lock.lock();
+        try {
+            stopped = true;
+            return node.stop(limit);
+        } finally {
+            lock.unlock();
+        }
+    }
+}

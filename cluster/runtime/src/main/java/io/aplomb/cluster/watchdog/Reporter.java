@@ -1,0 +1,61 @@
+package io.aplomb.cluster.watchdog;
+
+import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.SystemCallException;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tells the daemon, or its diary when that is gone, on a thread of its own: a daemon or a disk that
+ * hangs must not make the guard wait. What it has no room for is forgotten.
+ */
+final class Reporter {
+
+    /** More than a daemon that lives ever leaves unread: it reads at once. */
+    private static final int ROOM = 10_000;
+
+    private static final String END = "";
+
+    private final BlockingQueue<String> lines = new ArrayBlockingQueue<>(ROOM);
+    private final Thread thread;
+
+    Reporter(int fd, GuardDiary diary) {
+        thread = Thread.ofPlatform().daemon().name("reporter").start(() -> run(fd, diary));
+    }
+
+    void tell(GuardReport report) {
+        boolean _ = lines.offer(ReportText.write(report));
+    }
+
+    /** Waits that long at most until all is told. */
+    void close(long patienceMs) throws InterruptedException {
+        if (lines.offer(END, patienceMs, TimeUnit.MILLISECONDS)) {
+            thread.join(patienceMs);
+        }
+    }
+
+    private void run(int fd, GuardDiary diary) {
+        try {
+            boolean heard = true;
+            for (String line = lines.take(); !line.equals(END); line = lines.take()) {
+                heard = heard && isHeard(fd, line);
+                if (!heard) {
+                    diary.add(line);
+                }
+            }
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static boolean isHeard(int fd, String line) {
+        try {
+            Descriptors.write(fd, (line + "\n").getBytes(StandardCharsets.US_ASCII));
+            return true;
+        } catch (SystemCallException nobodyListens) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.aplomb.cluster.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.cluster.controller.AgentName;
+import io.aplomb.cluster.controller.OperationResult;
+import io.aplomb.linux.ChildProcess;
+import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code aplomb:Tomcat} with the real one, which the build of examples/progres has unpacked. */
+@Timeout(300)
+class TomcatAgentTest {
+
+    private static final AgentName NAME = new AgentName("aplomb", null, "Tomcat");
+    private static final Path TOMCAT =
+            Path.of("../examples/progres/target/platform/tomcat").toAbsolutePath().normalize();
+    private static final String JAVA_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m";
+
+    @TempDir Path home;
+    private ExecutorRoom room;
+
+    @BeforeEach
+    void open() throws IOException {
+        room = new ExecutorRoom(home, home.resolve("ocf"));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        room.close();
+        for (String resource : List.of("one", "two")) {
+            for (int pid : MarkedProcesses.of(room.places(), resource).keySet()) {
+                boolean _ = Processes.signal(pid, ChildProcess.SIGKILL);
+            }
+        }
+    }
+
+    private Map<String, String> instance(String route, Path application) throws IOException {
+        Path _ = RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"));
+        Map<String, String> parameters = new HashMap<>();
+        parameters.put("home", TOMCAT.toString());
+        parameters.put("address", "127.0.0.1");
+        parameters.put("port", Integer.toString(Ports.free()));
+        parameters.put("route", route);
+        parameters.put("war", application.toString());
+        parameters.put("health", "/page.txt");
+        parameters.put("java_opts", JAVA_OPTIONS + " '-Dwords=two words & more'");
+        return parameters;
+    }
+
+    private Path application() throws IOException {
+        Path application = Files.createDirectories(home.resolve("application"));
+        Path _ = Files.writeString(application.resolve("page.txt"), "well\n");
+        Path _ =
+                Files.writeString(
+                        application.resolve("session.jsp"), "<%= System.getProperty(\"words\") %>");
+        return application;
+    }
+
+    private static HttpResponse<String> get(Map<String, String> instance, String path)
+            throws IOException, InterruptedException {
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            URI page = URI.create("http://127.0.0.1:" + instance.get("port") + path);
+            return client.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString());
+        }
+    }
+
+    @Test
+    void instancesOfOneHome_serveSideBySide_andTheDeathOfOneIsNoticedAtOnce() throws Exception {
+        Path application = application();
+        Map<String, String> one = instance("one", application);
+        Map<String, String> two = instance("two", application);
+        assertThat(room.run("one", NAME, "monitor", one).rc()).isEqualTo(Ocf.NOT_RUNNING);
+        for (var instance : Map.of("one", one, "two", two).entrySet()) {
+            OperationResult started =
+                    room.run(instance.getKey(), NAME, "start", instance.getValue());
+            assertThat(started.succeeded()).as(started.toString()).isTrue();
+            HttpResponse<String> page = get(instance.getValue(), "/session.jsp");
+            assertThat(page.body()).isEqualTo("two words & more");
+            assertThat(page.headers().firstValue("Set-Cookie").orElseThrow())
+                    .containsPattern("JSESSIONID=[0-9A-F]+\\." + instance.getKey() + ";");
+        }
+
+        room.order("one", NAME, "monitor", 3_600_000, 20_000, one);
+        assertThat(room.next().rc()).isZero();
+        int pid = new ProcessRecord(room.places(), "one").running().orElseThrow().pid();
+        assertThat(Processes.signal(pid, ChildProcess.SIGKILL)).isTrue();
+        OperationResult failed = room.next();
+        assertThat(failed.rc()).isEqualTo(Ocf.NOT_RUNNING);
+        assertThat(failed.exitReason()).isEqualTo("it was ended by signal 9");
+        assertThat(get(two, "/page.txt").body()).isEqualTo("well\n");
+
+        assertThat(room.run("two", NAME, "stop", two).succeeded()).isTrue();
+        assertThat(MarkedProcesses.of(room.places(), "two")).isEmpty();
+        assertThat(Files.readString(room.places().state().resolve("agent-logs/two.log")))
+                .as("it had the time to end in order")
+                .contains("Stopping service [Catalina]");
+    }
+
+    @Test
+    void base_isMadeOnce_andWhatItsOwnerChangesIsKept() throws Exception {
+        Map<String, String> one = instance("one", application());
+        Path base = home.resolve("base");
+        one.put("base", base.toString());
+        assertThat(room.run("one", NAME, "start", one).succeeded()).isTrue();
+        assertThat(room.run("one", NAME, "stop", one).succeeded()).isTrue();
+        Path server = base.resolve("conf/server.xml");
+        String changed =
+                Files.readString(server)
+                        .replace("<Connector ", "<Connector server=\"of its owner\" ");
+        Path _ = Files.writeString(server, changed);
+
+        assertThat(room.run("one", NAME, "start", one).succeeded()).isTrue();
+        assertThat(get(one, "/page.txt").headers().firstValue("Server")).hasValue("of its owner");
+
+        one.put("health", "/nowhere");
+        OperationResult ill = room.run("one", NAME, "monitor", one);
+        assertThat(ill.rc()).isEqualTo(Ocf.GENERIC_ERROR);
+        assertThat(ill.exitReason()).isEqualTo("not healthy: /nowhere answers with status 404");
+        assertThat(room.run("one", NAME, "stop", one).succeeded()).isTrue();
+    }
+
+    @Test
+    void configurationThatIsWrong_isRefused() throws Exception {
+        Map<String, String> wrong = new HashMap<>();
+        assertThat(room.run("one", NAME, "start", wrong).exitReason())
+                .isEqualTo("parameter home is missing");
+        wrong.put("home", home.resolve("nowhere").toString());
+        assertThat(room.run("one", NAME, "start", wrong).rc()).isEqualTo(Ocf.NOT_INSTALLED);
+        wrong.put("port", "80a");
+        assertThat(room.run("one", NAME, "start", wrong).exitReason())
+                .isEqualTo("port: 80a is no number from 1 to 65535");
+        wrong.put("port", "8080");
+        wrong.put("health", "health");
+        assertThat(room.run("one", NAME, "validate-all", wrong).exitReason())
+                .isEqualTo("health: health is no path like /health");
+    }
+
+    @Test
+    void tomcatOfTheBuild_isForEveryUser() throws Exception {
+        assertThat(
+                        Files.getPosixFilePermissions(
+                                RequiredTool.built(TOMCAT.resolve("bin/catalina.sh"))))
+                .contains(PosixFilePermission.OTHERS_EXECUTE);
+        assertThat(Files.getPosixFilePermissions(TOMCAT.resolve("conf/web.xml")))
+                .contains(PosixFilePermission.OTHERS_READ);
+    }
+}

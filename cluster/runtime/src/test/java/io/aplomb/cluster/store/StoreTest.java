@@ -1,0 +1,88 @@
+package io.aplomb.cluster.store;
+
+import static io.aplomb.cluster.store.StoreCluster.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreTest {
+    @Test
+    void submit_fromAnyNode_isAppliedOnAll(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            for (StoreNode node : cluster.nodes()) {
+                assertThat(get(node.submit(node.name() + "=1"))).isEmpty();
+                get(node.store().barrier());
+                assertThat(node.machine().get(node.name())).isEqualTo("1");
+            }
+            cluster.settle();
+            assertThat(cluster.nodes().getFirst().machine().all()).hasSize(3);
+        }
+    }
+
+    @Test
+    void node_restarted_hasAllAgain(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            StoreNode follower = cluster.others(cluster.leader()).getFirst();
+            get(follower.submit("a=1"));
+            cluster.settle();
+            follower.close();
+            get(cluster.leader().submit("b=2"));
+            follower.open();
+            cluster.settle();
+            assertThat(follower.machine().all()).containsEntry("a", "1").containsEntry("b", "2");
+        }
+    }
+
+    @Test
+    void follower_farBehind_isBroughtUpBySnapshot(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            StoreNode leader = cluster.leader();
+            StoreNode behind = cluster.others(leader).getFirst();
+            get(leader.submit("first=1"));
+            cluster.settle();
+            behind.close();
+            countBeyondSnapshot(leader);
+            behind.open();
+            cluster.settle();
+            assertThat(behind.machine().get("count")).isEqualTo("1500");
+            assertThat(behind.told()).contains("restored");
+            get(behind.submit("count+"));
+            cluster.settle();
+        }
+    }
+
+    /** The entries that waited on the way and the snapshot sent behind them arrive together. */
+    @Test
+    void leader_cutOffBeyondASnapshot_catchesUp(@TempDir Path root) throws Exception {
+        try (StoreCluster cluster = StoreCluster.of(root, 3)) {
+            for (int round = 1; round <= 3; round++) {
+                StoreNode cutOff = cluster.leader();
+                cluster.partition(List.of(cutOff));
+                countBeyondSnapshot(cluster.leader(cluster.others(cutOff)));
+
+                cluster.heal();
+                cluster.settle();
+
+                assertThat(cutOff.machine().get("count")).isEqualTo(String.valueOf(round * 1500));
+            }
+        }
+    }
+
+    /** Counts 1500 up and fills two segments of the log, which are dropped behind a snapshot. */
+    private static void countBeyondSnapshot(StoreNode at) throws Exception {
+        List<CompletableFuture<String>> written = new ArrayList<>();
+        String filler = "filler=" + "x".repeat(1500);
+        for (int i = 0; i < 1500; i++) {
+            written.add(at.submit("count+"));
+            written.add(at.submit(filler));
+        }
+        for (CompletableFuture<String> one : written) {
+            get(one);
+        }
+    }
+}

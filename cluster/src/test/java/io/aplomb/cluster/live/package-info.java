@@ -1,4 +1,0 @@
-@NullMarked
-package io.aplomb.cluster.live;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package io.aplomb.daemon;
+
+import io.aplomb.cluster.cli.CommandFailure;
+import io.aplomb.cluster.join.EnrolChannel;
+import io.aplomb.cluster.join.EnrolHandler;
+import io.aplomb.cluster.join.EnrolReply;
+import io.aplomb.cluster.join.EnrolRequest;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What other machines ask of this one: to do something itself, or to be let into its cluster. */
+final class Admission implements EnrolHandler {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.daemon");
+
+    private final LocalMachine machine;
+    private final ClusterMachines cluster;
+    private final PlatformDesk platform;
+
+    Admission(LocalMachine machine, ClusterMachines cluster, PlatformDesk platform) {
+        this.platform = platform;
+        this.machine = machine;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public EnrolReply answer(EnrolRequest request, String host) {
+        if (request instanceof EnrolRequest.Forward forward
+                && !forward.equals(EventsWord.REQUEST)) {
+            return platform.answer(forward.words());
+        }
+        if (!(request instanceof EnrolRequest.Join join)) {
+            return machine.answer(request, host);
+        }
+        LOG.info("{} asks to be let in as {} {}", host, join.node(), join.addresses());
+        Optional<String> why = cluster.refusal(join);
+        return why.isPresent() ? new EnrolReply.Refused(why.get()) : new EnrolReply.Done();
+    }
+
+    @Override
+    public void admit(EnrolRequest.Join join, EnrolChannel channel) throws IOException {
+        try {
+            cluster.admit(join, channel);
+            LOG.info("{} belongs to the cluster now", join.node());
+        } catch (CommandFailure refused) {
+            LOG.warn("{} was not let in: {}", join.node(), String.join(" ", refused.lines()));
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the daemon ends", ended);
+        }
+    }
+}

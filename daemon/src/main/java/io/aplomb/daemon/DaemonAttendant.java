@@ -1,0 +1,35 @@
+package io.aplomb.daemon;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.host.control.Attendant;
+import io.aplomb.host.control.ProcessPart;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster's daemon at its desk: it is there. All else goes the way of the cluster's words. */
+final class DaemonAttendant implements Attendant {
+
+    @Override
+    public ProcessPart part() {
+        return ProcessPart.of("cluster", List.of());
+    }
+
+    @Override
+    public Optional<Outcome> act(Action action, String author) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Outcome check(Path file, byte[] octets) {
+        return reload();
+    }
+
+    @Override
+    public Outcome reload() {
+        return new Outcome(
+                false,
+                "the cluster has no configuration file: aplomb resource, aplomb property...");
+    }
+}

@@ -1,0 +1,176 @@
+package io.aplomb.daemon.config;
+
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.console.backend.Platform.Document;
+import io.aplomb.console.backend.Platform.DocumentName;
+import io.aplomb.console.backend.Platform.Version;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The documents of this machine: the files of its running processes. One thing happens at a time,
+ * whichever process of the machine does it.
+ */
+final class LocalDocuments implements Machine {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.documents");
+
+    /** Of all objects of this process: a lock on a file is the whole process's. */
+    private static final ReentrantLock ONE_AT_A_TIME = new ReentrantLock();
+
+    private final String name;
+    private final Path folder;
+    private final Supplier<List<Serving>> processes;
+    private final Executor later;
+    private final InstantSource clock;
+
+    /**
+     * @param name of the machine
+     * @param folder of the histories; made where it is not there
+     * @param processes looks for those that run now
+     * @param later runs what it gets when {@link FileDocument#TIME_TO_CONFIRM} is over
+     */
+    LocalDocuments(
+            String name,
+            Path folder,
+            Supplier<List<Serving>> processes,
+            Executor later,
+            InstantSource clock) {
+        this.name = name;
+        this.folder = folder;
+        this.processes = processes;
+        this.later = later;
+        this.clock = clock;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public List<Document> documents() throws IOException {
+        return alone(
+                all -> {
+                    List<Document> documents = new ArrayList<>();
+                    for (Map.Entry<String, FileDocument> each : all.entrySet()) {
+                        documents.add(
+                                new Document(
+                                        new DocumentName(name, each.getKey()),
+                                        each.getValue().language(),
+                                        each.getValue().current()));
+                    }
+                    return documents;
+                });
+    }
+
+    @Override
+    public List<Version> versions(String document) throws IOException {
+        return alone(all -> find(all, document).versions());
+    }
+
+    @Override
+    public String text(String document, Optional<Integer> version) throws IOException {
+        return alone(all -> find(all, document).text(version));
+    }
+
+    @Override
+    public Outcome check(String document, String text) throws IOException {
+        return alone(all -> find(all, document).check(text));
+    }
+
+    @Override
+    public Begun begin(String document, Change change) throws IOException {
+        Begun begun = alone(all -> find(all, document).begin(change));
+        if (begun.pending()) {
+            later.execute(() -> endForgotten(document));
+        }
+        return begun;
+    }
+
+    /** Whoever began a change may be gone; to look is enough to have it taken back. */
+    private void endForgotten(String document) {
+        try {
+            Version _ = alone(all -> find(all, document).current());
+        } catch (IOException gone) {
+            LOG.warn("whether the last change was confirmed is unknown: {}", gone.getMessage());
+        }
+    }
+
+    @Override
+    public Outcome end(String document, String change, boolean keep) throws IOException {
+        return alone(all -> find(all, document).end(change, keep));
+    }
+
+    private FileDocument find(Map<String, FileDocument> all, String document) throws IOException {
+        FileDocument found = all.get(document);
+        if (found == null) {
+            throw new IOException(
+                    all.isEmpty()
+                            ? "nothing runs on %s that has a configuration".formatted(name)
+                            : "no process on %s runs with '%s'; there are: %s"
+                                    .formatted(name, document, String.join(", ", all.keySet())));
+        }
+        return found;
+    }
+
+    private interface Work<T> {
+        T with(Map<String, FileDocument> all) throws IOException;
+    }
+
+    private <T> T alone(Work<T> work) throws IOException {
+        ONE_AT_A_TIME.lock();
+        try {
+            LocalDisk disk = new LocalDisk();
+            Histories histories = new Histories(folder, disk, clock);
+            try (FileChannel file =
+                            FileChannel.open(
+                                    folder.resolve("lock"),
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.WRITE);
+                    FileLock _ = file.lock()) {
+                return work.with(all(histories, disk));
+            }
+        } finally {
+            ONE_AT_A_TIME.unlock();
+        }
+    }
+
+    private Map<String, FileDocument> all(Histories histories, Disk disk) throws IOException {
+        Map<Path, List<Serving>> byFile = new LinkedHashMap<>();
+        for (Serving process : processes.get()) {
+            for (Path file : process.files()) {
+                byFile.computeIfAbsent(file.normalize(), _ -> new ArrayList<>()).add(process);
+            }
+        }
+        Map<String, FileDocument> all = new LinkedHashMap<>();
+        for (Map.Entry<String, Path> each : Names.of(byFile.keySet()).entrySet()) {
+            Path file = each.getValue();
+            List<Serving> holders = byFile.getOrDefault(file, List.of());
+            all.put(
+                    each.getKey(),
+                    new FileDocument(
+                            file,
+                            holders.getFirst().language(),
+                            holders.stream().map(Serving::holder).toList(),
+                            histories.of(file),
+                            disk,
+                            clock));
+        }
+        return all;
+    }
+}

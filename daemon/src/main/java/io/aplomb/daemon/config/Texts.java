@@ -1,0 +1,30 @@
+package io.aplomb.daemon.config;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+
+/** Octets of a document as text: UTF-8, or Latin-1 where they are not. Pure. */
+final class Texts {
+    private Texts() {}
+
+    static String text(byte[] octets) {
+        return new String(octets, charset(octets));
+    }
+
+    /** As the document that it replaces is written, if that can be. */
+    static byte[] octets(String text, byte[] like) {
+        Charset wanted = charset(like);
+        return text.getBytes(wanted.newEncoder().canEncode(text) ? wanted : StandardCharsets.UTF_8);
+    }
+
+    private static Charset charset(byte[] octets) {
+        try {
+            var _ = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(octets));
+            return StandardCharsets.UTF_8;
+        } catch (CharacterCodingException other) {
+            return StandardCharsets.ISO_8859_1;
+        }
+    }
+}

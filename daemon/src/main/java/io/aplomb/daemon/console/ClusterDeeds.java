@@ -1,0 +1,84 @@
+package io.aplomb.daemon.console;
+
+import io.aplomb.api.platform.Action;
+import io.aplomb.api.platform.Action.NodeVerb;
+import io.aplomb.api.platform.Action.ResourceVerb;
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.host.control.Captured;
+import io.aplomb.host.rpc.AdminClient.NobodyThereException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a person does to nodes and resources, as words of pcs; so the history tells of it. */
+final class ClusterDeeds {
+
+    private final PlatformLine daemon;
+
+    ClusterDeeds(PlatformLine daemon) {
+        this.daemon = daemon;
+    }
+
+    /** The words for a node. */
+    static List<String> words(Action.OfNode action) {
+        NodeVerb verb = action.verb();
+        List<String> words =
+                switch (verb) {
+                    case STANDBY -> List.of("node", "standby");
+                    case UNSTANDBY -> List.of("node", "unstandby");
+                    case MAINTENANCE -> List.of("node", "maintenance");
+                    case UNMAINTENANCE -> List.of("node", "unmaintenance");
+                    case START -> List.of("cluster", "start");
+                    case STOP -> List.of("cluster", "stop");
+                    case FENCE -> List.of("stonith", "fence");
+                };
+        return with(words, action.node());
+    }
+
+    /** The words for a resource. */
+    static List<String> words(Action.OfResource action) {
+        ResourceVerb verb = action.verb();
+        List<String> words =
+                switch (verb) {
+                    case MOVE -> List.of("resource", "move-with-constraint");
+                    case CLEAR -> List.of("resource", "clear");
+                    case CLEANUP -> List.of("resource", "cleanup");
+                    case ENABLE -> List.of("resource", "enable");
+                    case DISABLE -> List.of("resource", "disable");
+                    case RESTART -> List.of("resource", "restart");
+                };
+        List<String> all = with(words, action.resource());
+        return verb == ResourceVerb.MOVE && action.toNode().isPresent()
+                ? with(all, action.toNode().get())
+                : all;
+    }
+
+    private static List<String> with(List<String> words, String more) {
+        List<String> all = new ArrayList<>(words);
+        all.add(more);
+        return all;
+    }
+
+    /** Has it done. */
+    Outcome carryOut(List<String> words, String author) throws IOException {
+        try {
+            Captured.Answer answer = daemon.pcs(words, author);
+            String text = text(answer);
+            return new Outcome(answer.code() == 0, text.isEmpty() ? "done" : text);
+        } catch (NobodyThereException nobody) {
+            return new Outcome(
+                    false,
+                    "no cluster daemon runs on this machine: systemctl start aplomb-cluster, or:"
+                            + " aplomb daemon");
+        }
+    }
+
+    /** Without the words that only a terminal needs. */
+    static String text(Captured.Answer answer) {
+        return (answer.output() + answer.errors())
+                .lines()
+                .map(line -> line.replaceFirst("^(Error|Warning): ", ""))
+                .reduce((a, b) -> a + "\n" + b)
+                .orElse("");
+    }
+}

@@ -1,0 +1,153 @@
+package io.aplomb.daemon.console;
+
+import io.aplomb.console.Console;
+import io.aplomb.console.Settings;
+import io.aplomb.console.access.TokenStore;
+import io.aplomb.host.control.PlatformJson;
+import io.aplomb.host.process.ListenAddress;
+import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.host.process.StateFolder;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code aplomb console}: one place to watch the platform and to act. */
+public final class ConsoleCommand {
+
+    /** The word that leads here. */
+    public static final String NAME = "console";
+
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+
+    private final Map<String, String> environment;
+    private final Supplier<ProcessSignals> signals;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /**
+     * @param environment says where this machine's processes and its daemon are
+     * @param signals takes over the signals of the process, called once, before anything is opened
+     */
+    public ConsoleCommand(
+            Map<String, String> environment,
+            Supplier<ProcessSignals> signals,
+            PrintStream out,
+            PrintStream err) {
+        this.environment = environment;
+        this.signals = signals;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** What the command line accepts. */
+    public static CommandSpec spec() {
+        return ConsoleSpec.console();
+    }
+
+    /** Runs it until a signal ends it; the exit code is 1 where it cannot. */
+    public int run(ParseResult command) {
+        try {
+            if (command.hasSubcommand()) {
+                new TokenWords(folder(), person(), out).carryOut(command.subcommand());
+            } else if (command.hasMatchedOption(ConsoleSpec.PICTURE)) {
+                out.println(PlatformJson.write(new AplombPlatform(environment).picture()));
+                out.flush();
+            } else {
+                serve(command);
+            }
+            return OK;
+        } catch (IOException refused) {
+            err.println("aplomb console: " + ConsoleTrouble.text(refused));
+            return FAILED;
+        } catch (InterruptedException ended) {
+            Thread.currentThread().interrupt();
+            return FAILED;
+        }
+    }
+
+    private String person() {
+        return environment.getOrDefault(
+                "SUDO_USER", environment.getOrDefault("USER", System.getProperty("user.name", "")));
+    }
+
+    /** Where a console keeps who may use it, and who did what. */
+    private Path folder() throws IOException {
+        return StateFolder.of(environment)
+                .orElseThrow(() -> new IOException("there is no HOME to keep tokens in"))
+                .resolve("console");
+    }
+
+    private void serve(ParseResult command) throws IOException, InterruptedException {
+        ProcessSignals requests = signals.get();
+        InetSocketAddress address = address(command);
+        Path folder = folder();
+        Optional<ConsoleCertificate> certificate = certificate(command, address, folder);
+        Settings settings =
+                new Settings(
+                        address,
+                        certificate.map(ConsoleCertificate::context),
+                        folder,
+                        command.matchedOptionValue(ConsoleSpec.HOST, List.of()));
+        try (Console console = Console.start(settings, new AplombPlatform(environment))) {
+            String url = Place.url(console.address(), certificate.isPresent());
+            out.println("The console is at " + url);
+            console.invitation()
+                    .ifPresent(
+                            word ->
+                                    out.println(
+                                            "This link logs you in as administrator, once and"
+                                                    + " within ten minutes: "
+                                                    + url
+                                                    + word));
+            Path token = folder.resolve(TokenStore.FIRST_TOKEN_FILE);
+            if (Files.exists(token)) {
+                out.println("The administrator's token, to log in with, is in " + token);
+            }
+            certificate
+                    .map(ConsoleCertificate::about)
+                    .filter(about -> !about.isEmpty())
+                    .ifPresent(out::println);
+            out.flush();
+            while (requests.take() == ProcessSignals.Request.RELOAD) {
+                err.println("aplomb console: there is nothing to read again");
+            }
+        } catch (BindException refused) {
+            throw ConsoleTrouble.of(refused, address);
+        }
+    }
+
+    private static InetSocketAddress address(ParseResult command) throws IOException {
+        String listen = command.matchedOptionValue(ConsoleSpec.LISTEN, ConsoleSpec.USUAL_ADDRESS);
+        return ListenAddress.parse(listen)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "%s needs ADDRESS:PORT, such as %s, not '%s'"
+                                                .formatted(
+                                                        ConsoleSpec.LISTEN,
+                                                        ConsoleSpec.USUAL_ADDRESS,
+                                                        listen)));
+    }
+
+    /** Tokens do not pass other machines in the clear. */
+    private static Optional<ConsoleCertificate> certificate(
+            ParseResult command, InetSocketAddress address, Path folder) throws IOException {
+        String file = command.matchedOptionValue(ConsoleSpec.CERTIFICATE, "");
+        if (!file.isEmpty()) {
+            return Optional.of(ConsoleCertificate.of(Path.of(file)));
+        }
+        return address.getAddress().isLoopbackAddress()
+                ? Optional.empty()
+                : Optional.of(ConsoleCertificate.own(folder));
+    }
+}

@@ -1,0 +1,70 @@
+package io.aplomb.daemon.console;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Why a console cannot be, and what to do, in words for people. */
+final class ConsoleTrouble {
+
+    private ConsoleTrouble() {}
+
+    /** Of the address that was asked for. */
+    static IOException of(BindException refused, InetSocketAddress address) {
+        String place = Place.text(address);
+        String reason = String.valueOf(refused.getMessage());
+        String told =
+                switch (reason) {
+                    case "Address already in use" ->
+                            ("%s is taken by another program (ss -ltnp tells which); name another"
+                                            + " place: aplomb console %s %s")
+                                    .formatted(
+                                            place,
+                                            ConsoleSpec.LISTEN,
+                                            Place.text(
+                                                    new InetSocketAddress(
+                                                            address.getAddress(),
+                                                            address.getPort() + 1)));
+                    case "Permission denied" ->
+                            place + ": only root may listen at ports below 1024";
+                    case "Cannot assign requested address" ->
+                            place + ": this machine does not have that address";
+                    default -> place + ": " + reason;
+                };
+        return new IOException(told, refused);
+    }
+
+    /** Of anything else; those of files say only which file. */
+    static String text(IOException failed) {
+        return switch (failed) {
+            case AccessDeniedException denied ->
+                    "%s: %s may not do this%s"
+                            .formatted(
+                                    denied.getFile(),
+                                    System.getProperty("user.name", "this user"),
+                                    owner(denied.getFile()));
+            case NoSuchFileException missing -> missing.getFile() + ": there is no such file";
+            case FileSystemException other when other.getReason() == null ->
+                    other.getFile() + ": " + other.getClass().getSimpleName();
+            default -> String.valueOf(failed.getMessage());
+        };
+    }
+
+    private static String owner(String file) {
+        for (Path place = Path.of(file); place != null; place = place.getParent()) {
+            try {
+                return ": %s belongs to %s"
+                        .formatted(place, Files.getOwner(place, LinkOption.NOFOLLOW_LINKS));
+            } catch (IOException hidden) {
+                // Whoever may not see it sees the folder around it.
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,78 @@
+package io.aplomb.daemon.console;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code aplomb logs}: what the processes of a machine have logged last. */
+public final class LogsCommand {
+
+    /** The word that leads here. */
+    public static final String NAME = "logs";
+
+    private static final String LINES = "--lines";
+    private static final int USUAL_LINES = 100;
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+
+    private final Map<String, String> environment;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /**
+     * @param environment says where this machine's processes and its daemon are
+     */
+    public LogsCommand(Map<String, String> environment, PrintStream out, PrintStream err) {
+        this.environment = environment;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** What the command line accepts. */
+    public static CommandSpec spec() {
+        CommandSpec command = CommandSpec.create().name(NAME);
+        command.usageMessage()
+                .description(
+                        "What this program's processes on a machine have logged last, by time,"
+                                + " wherever it goes otherwise.");
+        command.addOption(
+                OptionSpec.builder("-n", LINES)
+                        .type(int.class)
+                        .arity("1")
+                        .paramLabel("LINES")
+                        .description("How many lines (default: 100).")
+                        .build());
+        command.addPositional(
+                PositionalParamSpec.builder()
+                        .index("0")
+                        .arity("0..1")
+                        .type(String.class)
+                        .paramLabel("MACHINE")
+                        .description("This one, if not given.")
+                        .build());
+        return command;
+    }
+
+    /** Prints them; the exit code is 1 where the machine does not answer. */
+    public int run(ParseResult command) {
+        AplombPlatform platform = new AplombPlatform(environment);
+        try {
+            String machine = command.matchedPositionalValue(0, "");
+            List<String> lines =
+                    platform.log(
+                            machine.isEmpty() ? platform.self() : machine,
+                            command.matchedOptionValue(LINES, USUAL_LINES));
+            lines.forEach(out::println);
+            out.flush();
+            return OK;
+        } catch (IOException silent) {
+            err.println("aplomb logs: " + silent.getMessage());
+            return FAILED;
+        }
+    }
+}

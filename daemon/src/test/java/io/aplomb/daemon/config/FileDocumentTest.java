@@ -1,0 +1,346 @@
+package io.aplomb.daemon.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.api.platform.Outcome;
+import io.aplomb.console.backend.Platform.Version;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileDocumentTest {
+    private static final String OLD = "old\n";
+    private static final String NEW = "new\n";
+
+    @TempDir private Path folder;
+
+    private Path file;
+    private Reader reader;
+    private Instant now = Instant.ofEpochSecond(1_800_000_000);
+    private final InstantSource clock = () -> now;
+
+    @BeforeEach
+    void configuration() throws IOException {
+        file = folder.resolve("haproxy.cfg");
+        Files.createDirectory(folder.resolve("history"));
+        write(OLD);
+        reader = new Reader(file);
+    }
+
+    @Test
+    void firstLook_findsTheTextAsVersionOneOfNobody() throws IOException {
+        assertThat(document().current())
+                .isEqualTo(new Version(1, Files.getLastModifiedTime(file).toMillis(), "", ""));
+        assertThat(document().text(Optional.empty())).isEqualTo(OLD);
+    }
+
+    @Test
+    void change_isInForceAndHasItsAuthor() throws IOException {
+        assertThat(document().begin(change("a", 1, NEW))).isEqualTo(new Begun(true, true, ""));
+        assertThat(document().end("a", true).done()).isTrue();
+
+        assertThat(reader.running).isEqualTo(NEW);
+        assertThat(document().current())
+                .isEqualTo(new Version(2, now.toEpochMilli(), "anna", "more servers"));
+        assertThat(document().text(Optional.of(1))).isEqualTo(OLD);
+    }
+
+    @Test
+    void change_keepsTheModeOfTheFileAndTheLinkToIt() throws IOException {
+        Path target = folder.resolve("target.cfg");
+        Files.move(file, target);
+        Files.createSymbolicLink(file, target);
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rw-r-----"));
+
+        apply(NEW);
+
+        assertThat(file).isSymbolicLink().hasContent(NEW);
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(target)))
+                .isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void badText_touchesNothing() throws IOException {
+        Begun begun = document().begin(change("a", 1, "bad text\n"));
+
+        assertThat(begun).isEqualTo(new Begun(false, false, "haproxy.cfg:1:1: error: bad"));
+        assertThat(reader.reloads).isZero();
+        assertThat(file).hasContent(OLD);
+        assertThat(document().versions()).hasSize(1);
+    }
+
+    @Test
+    void textThatFailsAtTheReload_isTakenBack() throws IOException {
+        Begun begun = document().begin(change("a", 1, "no port left\n"));
+
+        assertThat(begun.done()).isFalse();
+        assertThat(begun.text()).contains("reader 1 did not take it", "no port left");
+        assertThat(file).hasContent(OLD);
+        assertThat(reader.running).isEqualTo(OLD);
+        assertThat(document().versions()).hasSize(1);
+    }
+
+    @Test
+    void changeByHand_isAVersionAndRefusesWhoHasNotSeenIt() throws IOException {
+        assertThat(document().current().number()).isEqualTo(1);
+        write("by hand\n");
+
+        Begun begun = document().begin(change("a", 1, NEW));
+
+        assertThat(begun.done()).isFalse();
+        assertThat(begun.text()).contains("version 2 is in force, not 1");
+        assertThat(file).hasContent("by hand\n");
+        assertThat(document().begin(change("a", 2, NEW)).done()).isTrue();
+    }
+
+    @Test
+    void changeThatIsNotConfirmed_keepsOthersAwayAndGoesByItself() throws IOException {
+        assertThat(document().begin(change("a", 1, NEW)).done()).isTrue();
+
+        assertThat(document().begin(change("b", Change.WHATEVER, "third\n")).text())
+                .contains("is being changed by anna");
+        assertThat(document().current().number()).isEqualTo(1);
+
+        now = now.plus(FileDocument.TIME_TO_CONFIRM);
+        assertThat(document().current().number()).isEqualTo(1);
+        assertThat(file).hasContent(OLD);
+        assertThat(reader.running).isEqualTo(OLD);
+        assertThat(document().end("a", true).done()).isFalse();
+    }
+
+    @Test
+    void textThatIsThereAlready_isTakenUpWithoutAVersion() throws IOException {
+        write("by hand\n");
+        assertThat(document().begin(change("a", Change.WHATEVER, "by hand\n")))
+                .isEqualTo(new Begun(true, false, ""));
+        assertThat(reader.running).isEqualTo("by hand\n");
+        assertThat(document().versions()).hasSize(1);
+    }
+
+    @Test
+    void fileThatIsGone_comesBack() throws IOException {
+        assertThat(document().current().number()).isEqualTo(1);
+        Files.delete(file);
+        assertThat(document().text(Optional.empty())).isEqualTo(OLD);
+        apply(NEW);
+        assertThat(file).hasContent(NEW);
+    }
+
+    @Test
+    void versions_thatAreTooMany_goOldestFirst() throws IOException {
+        for (int i = 0; i < History.MAX_VERSIONS + 5; i++) {
+            apply("text " + i + "\n");
+        }
+        List<Version> versions = document().versions();
+        assertThat(versions).hasSize(History.MAX_VERSIONS);
+        assertThat(versions.getFirst().number()).isEqualTo(History.MAX_VERSIONS + 6);
+        assertThat(document().text(Optional.of(versions.getLast().number()))).startsWith("text ");
+        assertThatThrownBy(() -> document().text(Optional.of(1)))
+                .hasMessage("there is no version 1; there are 7 to 106");
+    }
+
+    @Test
+    void versions_thatAreBig_areFewerButOneToReturnTo() throws IOException {
+        String big = "a".repeat((int) History.MAX_BYTES / 2);
+        for (String text : List.of("1" + big, "2" + big, "3" + big)) {
+            apply(text);
+        }
+        assertThat(document().versions()).extracting(Version::number).containsExactly(4, 3);
+    }
+
+    @Test
+    void latin1_staysLatin1() throws IOException {
+        Files.write(file, "# é\n".getBytes(StandardCharsets.ISO_8859_1));
+        assertThat(document().text(Optional.empty())).isEqualTo("# é\n");
+        apply("# éé\n");
+        assertThat(Files.readAllBytes(file))
+                .isEqualTo("# éé\n".getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** Killed before and after each thing that it does: the old state is there, or the new one. */
+    @Test
+    void change_interruptedAnywhere_leavesTheOldStateOrTheNewOne() throws IOException {
+        List<String> outcomes = new ArrayList<>();
+        for (int steps = 0; outcomes.isEmpty() || !outcomes.getLast().equals("whole"); steps++) {
+            reset();
+            Killer killer = new Killer(steps);
+            boolean killed = false;
+            try {
+                reader.killer = killer;
+                FileDocument document = document(new FragileDisk(killer));
+                assertThat(document.begin(change("a", 1, NEW)).done()).isTrue();
+                assertThat(document.end("a", true).done()).isTrue();
+            } catch (Killed _) {
+                killed = true;
+            }
+            reader.killer = new Killer(Integer.MAX_VALUE);
+            now = now.plus(FileDocument.TIME_TO_CONFIRM);
+            Version current = document().current();
+
+            String text = Files.readString(file);
+            assertThat(reader.running).as("after %s steps", steps).isEqualTo(text);
+            assertThat(text).isEqualTo(current.number() == 1 ? OLD : NEW);
+            assertThat(document().text(Optional.empty())).isEqualTo(text);
+            assertThat(folder.resolve("history/pending")).doesNotExist();
+            outcomes.add(killed ? text.strip() : "whole");
+        }
+        // note, file, reload and the name of the version: each is died before and after
+        assertThat(outcomes)
+                .containsExactly("old", "old", "old", "old", "old", "old", "old", "new", "whole");
+    }
+
+    /** The same for taking a change back: it is the old state whenever it is interrupted. */
+    @Test
+    void takingBack_interruptedAnywhere_leavesTheOldState() throws IOException {
+        boolean whole = false;
+        for (int steps = 0; !whole; steps++) {
+            reset();
+            assertThat(document().begin(change("a", 1, NEW)).done()).isTrue();
+            Killer killer = new Killer(steps);
+            try {
+                reader.killer = killer;
+                assertThat(document(new FragileDisk(killer)).end("a", false).done()).isTrue();
+                whole = true;
+            } catch (Killed _) {
+                whole = false;
+            }
+            reader.killer = new Killer(Integer.MAX_VALUE);
+            now = now.plus(FileDocument.TIME_TO_CONFIRM);
+            assertThat(document().current().number()).isEqualTo(1);
+            assertThat(file).as("after %s steps", steps).hasContent(OLD);
+            assertThat(reader.running).isEqualTo(OLD);
+        }
+    }
+
+    private void reset() throws IOException {
+        try (var files = Files.newDirectoryStream(folder.resolve("history"))) {
+            for (Path each : files) {
+                Files.delete(each);
+            }
+        }
+        write(OLD);
+        reader = new Reader(file);
+        assertThat(document().current().number()).isEqualTo(1);
+    }
+
+    private void apply(String text) throws IOException {
+        assertThat(document().begin(change("a", Change.WHATEVER, text)).done()).isTrue();
+        assertThat(document().end("a", true).done()).isTrue();
+    }
+
+    private void write(String text) throws IOException {
+        var _ = Files.writeString(file, text);
+    }
+
+    private static Change change(String id, int seen, String text) {
+        return new Change(id, seen, text, "anna", "more servers", List.of("lb1"));
+    }
+
+    private FileDocument document() {
+        return document(new LocalDisk());
+    }
+
+    /** A new one each time, as each process has its own. */
+    private FileDocument document(Disk disk) {
+        return new FileDocument(
+                file,
+                "haproxy",
+                List.of(reader),
+                new History(folder.resolve("history"), disk),
+                disk,
+                clock);
+    }
+
+    /** A process that runs with a text. */
+    private static final class Reader implements Holder {
+        private final Path file;
+        private Killer killer = new Killer(Integer.MAX_VALUE);
+        private String running;
+        private int reloads;
+
+        Reader(Path file) throws IOException {
+            this.file = file;
+            this.running = Files.readString(file, StandardCharsets.ISO_8859_1);
+        }
+
+        @Override
+        public String name() {
+            return "reader 1";
+        }
+
+        @Override
+        public Outcome check(Path which, byte[] octets) {
+            assertThat(which).isEqualTo(file);
+            return new String(octets, StandardCharsets.ISO_8859_1).startsWith("bad")
+                    ? new Outcome(false, "haproxy.cfg:1:1: error: bad")
+                    : new Outcome(true, "");
+        }
+
+        @Override
+        public Outcome reload() throws IOException {
+            killer.step();
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            reloads++;
+            if (text.startsWith("no port")) {
+                return new Outcome(false, text.strip());
+            }
+            running = text;
+            killer.step();
+            return new Outcome(true, "");
+        }
+    }
+
+    private static final class Killed extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private static final class Killer {
+        private int left;
+
+        Killer(int steps) {
+            this.left = steps;
+        }
+
+        void step() {
+            if (left-- <= 0) {
+                throw new Killed();
+            }
+        }
+    }
+
+    private record FragileDisk(Killer killer) implements Disk {
+        private static final Disk DISK = new LocalDisk();
+
+        @Override
+        public void write(Path file, byte[] octets) throws IOException {
+            killer.step();
+            DISK.write(file, octets);
+            killer.step();
+        }
+
+        @Override
+        public void rename(Path from, Path to) throws IOException {
+            killer.step();
+            DISK.rename(from, to);
+            killer.step();
+        }
+
+        @Override
+        public void delete(Path file) throws IOException {
+            killer.step();
+            DISK.delete(file);
+            killer.step();
+        }
+    }
+}

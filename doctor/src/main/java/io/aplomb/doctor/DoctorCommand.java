@@ -1,0 +1,129 @@
+package io.aplomb.doctor;
+
+import io.aplomb.doctor.check.Problem.Severity;
+import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
+import io.aplomb.host.text.Options;
+import io.aplomb.host.text.SpokenLanguage;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code aplomb doctor [--json] [--fix] [--lang en|fr] [FILE...]}. */
+public final class DoctorCommand {
+    /** The word that leads here. */
+    public static final String NAME = "doctor";
+
+    private static final String JSON = "--json";
+    private static final String FIX = "--fix";
+    private static final String YES = "--yes";
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+
+    private final Map<String, String> environment;
+    private final HouseDoctor doctor;
+    private final Machines others;
+    private final Remedy remedy;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /**
+     * Where it asks and prints.
+     *
+     * @param remedy for {@code --fix}
+     */
+    public DoctorCommand(
+            Map<String, String> environment,
+            HouseDoctor doctor,
+            Machines others,
+            Remedy remedy,
+            PrintStream out,
+            PrintStream err) {
+        this.environment = environment;
+        this.doctor = doctor;
+        this.others = others;
+        this.remedy = remedy;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** What the command line accepts. */
+    public static CommandSpec spec() {
+        CommandSpec command = CommandSpec.create().name(NAME);
+        command.usageMessage()
+                .description(
+                        "Says what would take the service down, and what to do: of this machine and"
+                                + " all others of its cluster, or of configurations that you name. The"
+                                + " exit code is 1 where there is an error.");
+        command.addOption(Options.flag(JSON, "For programs."));
+        command.addOption(
+                Options.flag(
+                        FIX,
+                        "First shows which settings of this machine 'aplomb system apply' would"
+                                + " put right, asks, and does it. 'aplomb system undo' takes it"
+                                + " back."));
+        command.addOption(Options.flag(YES, "With --fix: does it without asking."));
+        command.addOption(SpokenLanguage.option());
+        command.addPositional(
+                PositionalParamSpec.builder()
+                        .index("0..*")
+                        .arity("0..*")
+                        .type(List.class)
+                        .auxiliaryTypes(Path.class)
+                        .paramLabel("FILE")
+                        .description(
+                                "Only these: haproxy.cfg, keepalived.conf, a cluster's XML, a"
+                                        + " script of pcs commands. Give those of all machines"
+                                        + " together.")
+                        .build());
+        return command;
+    }
+
+    /** Examines and tells. */
+    public int run(ParseResult command) {
+        Optional<String> language = SpokenLanguage.asked(command);
+        Optional<String> wrong = language.flatMap(SpokenLanguage::problem);
+        List<Path> files = command.matchedPositionalValue(0, List.of());
+        boolean fix = command.hasMatchedOption(FIX);
+        if (wrong.isEmpty() && fix && !files.isEmpty()) {
+            wrong = Optional.of("--fix is about this machine, not about files");
+        }
+        if (wrong.isPresent()) {
+            return failed(wrong.get());
+        }
+        if (fix && !remedy.offer(command.hasMatchedOption(YES))) {
+            return FAILED;
+        }
+        boolean french = SpokenLanguage.isFrench(language, environment);
+        try {
+            List<Finding> findings =
+                    files.isEmpty() ? doctor.findings(others, french) : doctor.files(files, french);
+            out.print(
+                    command.hasMatchedOption(JSON)
+                            ? HouseDoctor.json(findings) + "\n"
+                            : DoctorText.of(findings, new DoctorWords(french)));
+            out.flush();
+            return findings.stream()
+                            .anyMatch(each -> each.severity().equals(Severity.ERROR.label()))
+                    ? FAILED
+                    : OK;
+        } catch (NoSuchFileException absent) {
+            return failed("there is no file " + absent.getMessage());
+        } catch (IOException unreadable) {
+            return failed("cannot read " + unreadable.getMessage());
+        } catch (UnknownFileException unknown) {
+            return failed(String.valueOf(unknown.getMessage()));
+        }
+    }
+
+    private int failed(String why) {
+        err.println("aplomb doctor: " + why);
+        return FAILED;
+    }
+}

@@ -1,0 +1,68 @@
+package io.aplomb.doctor;
+
+import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.Problem;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What the doctor says, in one language. */
+final class DoctorWords {
+    private static final Pattern VALUE = Pattern.compile("\\{(\\w+)}");
+
+    private final Properties texts = new Properties();
+
+    DoctorWords(boolean french) {
+        String file = french ? "fr.properties" : "en.properties";
+        try (Reader reader =
+                new InputStreamReader(
+                        Objects.requireNonNull(DoctorWords.class.getResourceAsStream(file), file),
+                        StandardCharsets.UTF_8)) {
+            texts.load(reader);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** A text with its values; all that it names must be there. */
+    String say(String name, Map<String, String> values) {
+        return VALUE.matcher(raw(name))
+                .replaceAll(
+                        value ->
+                                Matcher.quoteReplacement(
+                                        Objects.requireNonNull(
+                                                values.get(value.group(1)),
+                                                () -> name + " needs " + value.group(1))));
+    }
+
+    /** A text with the names of its values in braces. */
+    String raw(String name) {
+        return Objects.requireNonNull(texts.getProperty(name), name);
+    }
+
+    /** What is told of a problem on a machine. */
+    Finding finding(String machine, Found found) {
+        return new Finding(
+                machine,
+                found.problem().id(),
+                found.severity().label(),
+                part(found, "title"),
+                part(found, "detail"),
+                part(found, "fix"));
+    }
+
+    private String part(Found found, String part) {
+        return say(key(found.problem(), part), found.values());
+    }
+
+    static String key(Problem problem, String part) {
+        return problem.id() + "." + part;
+    }
+}

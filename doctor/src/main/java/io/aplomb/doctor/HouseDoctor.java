@@ -1,0 +1,78 @@
+package io.aplomb.doctor;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.gather.ConfigurationReader;
+import io.aplomb.doctor.gather.ConfigurationReader.UnknownFileException;
+import io.aplomb.doctor.gather.FactGatherer;
+import io.aplomb.doctor.gather.RunningCluster;
+import io.aplomb.host.process.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The doctor of this machine: answers the console, other machines and the command line. Any thread;
+ * takes some seconds.
+ */
+public final class HouseDoctor {
+    /** The name of the service by which other machines ask this one. */
+    public static final String SERVICE = "doctor";
+
+    private static final String FRENCH = "fr";
+    private static final String ENGLISH = "en";
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
+    private final Map<String, String> environment;
+    private final String machine;
+    private final FactGatherer gatherer;
+
+    /**
+     * For the machine of an environment.
+     *
+     * @param machine its name in the cluster
+     * @param version of this program
+     */
+    public HouseDoctor(Map<String, String> environment, String machine, String version) {
+        this.environment = Map.copyOf(environment);
+        this.machine = machine;
+        this.gatherer = new FactGatherer(machine, version, StateDirectory.of(environment).path());
+    }
+
+    /** What is asked of a machine. */
+    public static List<String> question(boolean french) {
+        return List.of(SERVICE, french ? FRENCH : ENGLISH);
+    }
+
+    /** Answers that question; its words without the name of the service. */
+    public String answer(List<String> words) {
+        return new Doctor(gatherer, words.contains(FRENCH))
+                .report(RunningCluster.base(environment));
+    }
+
+    /** What machines have answered, as JSON: the array that {@code aplomb doctor --json} prints. */
+    public String json(List<Doctor.Answer> answers, boolean french) {
+        return json(new Doctor(gatherer, french).platform(answers));
+    }
+
+    static String json(List<Finding> findings) {
+        return GSON.toJson(findings);
+    }
+
+    List<Finding> findings(Machines others, boolean french) {
+        return new Doctor(gatherer, french)
+                .platform(RunningCluster.base(environment), Rounds.make(others, french));
+    }
+
+    /** What is found in files alone, wherever they are to be in force. */
+    List<Finding> files(List<Path> files, boolean french) throws IOException, UnknownFileException {
+        Configurations read =
+                ConfigurationReader.ofMachine(machine, false)
+                        .read(files, OffsetDateTime.now(ZoneId.systemDefault()));
+        return new Doctor(gatherer, french).files(read);
+    }
+}

@@ -1,0 +1,65 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.VirtualAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/** Whether virtual routers of one number on one network understand each other. */
+public final class AdvertChecks {
+    private AdvertChecks() {}
+
+    /** Each sender is told of once. */
+    public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard) {
+        List<Found> found = new ArrayList<>();
+        Set<String> told = new HashSet<>();
+        for (HeardAdvert advert : heard) {
+            if (advert.trouble().isEmpty()
+                    || !told.add(advert.source() + " " + advert.virtualRouterId())) {
+                continue;
+            }
+            for (RouterFile file : files) {
+                if (file.config() != null) {
+                    file.config().instances().stream()
+                            .filter(each -> isMeant(each, advert))
+                            .forEach(each -> found.add(conflict(each, advert)));
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean isMeant(Instance instance, HeardAdvert advert) {
+        return instance.virtualRouterId() == advert.virtualRouterId()
+                && Objects.equals(instance.interfaceName(), advert.interfaceName());
+    }
+
+    private static Found conflict(Instance instance, HeardAdvert advert) {
+        Set<String> own = new HashSet<>();
+        for (VirtualAddress address : instance.addresses()) {
+            own.add(address.address().toString());
+        }
+        boolean strangers =
+                !advert.addresses().isEmpty()
+                        && advert.addresses().stream().noneMatch(own::contains);
+        return Found.of(
+                strangers ? Problem.ROUTER_CLASH : Problem.ADVERTS_REFUSED,
+                "place",
+                instance.position(),
+                "router",
+                instance.name(),
+                "number",
+                instance.virtualRouterId(),
+                "source",
+                advert.source(),
+                "addresses",
+                String.join(", ", advert.addresses()),
+                "trouble",
+                advert.trouble());
+    }
+}

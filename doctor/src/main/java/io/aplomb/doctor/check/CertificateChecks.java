@@ -1,0 +1,78 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.doctor.facts.CertificateFile;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Whether browsers will take what a proxy shows them, tomorrow too. */
+public final class CertificateChecks {
+    private static final long DAY_MS = 86_400_000;
+
+    /** Automatic renewal happens 30 days before the end; whoever is later has missed it. */
+    private static final long SOON_DAYS = 21;
+
+    private CertificateChecks() {}
+
+    /**
+     * Judges them.
+     *
+     * @param nowMs in milliseconds since 1970
+     */
+    public static List<Found> of(List<CertificateFile> certificates, long nowMs) {
+        List<Found> found = new ArrayList<>();
+        for (CertificateFile certificate : certificates) {
+            String file = certificate.file();
+            if (!certificate.trouble().isEmpty()) {
+                found.add(
+                        Found.of(
+                                Problem.CERTIFICATE_UNUSABLE,
+                                "file",
+                                file,
+                                "trouble",
+                                certificate.trouble()));
+                continue;
+            }
+            long leftDays = Math.floorDiv(certificate.untilMs() - nowMs, DAY_MS);
+            if (leftDays < SOON_DAYS) {
+                found.add(
+                        Found.of(
+                                leftDays < 0
+                                        ? Problem.CERTIFICATE_EXPIRED
+                                        : Problem.CERTIFICATE_EXPIRES,
+                                "file",
+                                file,
+                                "date",
+                                date(certificate.untilMs()),
+                                "days",
+                                Math.abs(leftDays)));
+            }
+            if (!certificate.keyFits()) {
+                found.add(Found.of(Problem.CERTIFICATE_KEY, "file", file));
+            }
+            if (!certificate.chainEnds()) {
+                found.add(Found.of(Problem.CERTIFICATE_CHAIN, "file", file));
+            }
+            if (certificate.names().isEmpty()) {
+                found.add(Found.of(Problem.CERTIFICATE_NAMES, "file", file));
+            }
+            if (!certificate.userReads()) {
+                found.add(
+                        Found.of(
+                                Problem.CERTIFICATE_UNREADABLE,
+                                "file",
+                                file,
+                                "user",
+                                certificate.user()));
+            }
+        }
+        return found;
+    }
+
+    private static String date(long ms) {
+        return DateTimeFormatter.ISO_LOCAL_DATE.format(
+                Instant.ofEpochMilli(ms).atOffset(ZoneOffset.UTC));
+    }
+}

@@ -1,0 +1,90 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.schedule.StatusReport;
+import io.aplomb.doctor.facts.ClusterFile;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Whether a cluster can do what it is for when a node fails. */
+public final class ClusterChecks {
+    private static final int PAIR = 2;
+
+    private ClusterChecks() {}
+
+    /**
+     * Judges a cluster.
+     *
+     * @param now for rules with dates
+     */
+    public static List<Found> of(ClusterFile cluster, OffsetDateTime now) {
+        List<Found> found = new ArrayList<>(ConfigurationChecks.diagnostics(cluster.diagnostics()));
+        StatusReport report = StatusReport.of(cluster.base(), now);
+        Element resources = cluster.base().childOrEmpty("configuration").childOrEmpty("resources");
+        boolean enabled = report.settings().fencingEnabled();
+        boolean device = hasDevice(resources);
+        if (enabled && !device && hasResource(resources)) {
+            found.add(Found.of(Problem.FENCING_WITHOUT_DEVICE, "cluster", cluster.name()));
+        }
+        boolean fenced = enabled && device;
+        if (cluster.voters().size() == PAIR) {
+            Problem problem =
+                    fenced
+                            ? Problem.TWO_NODES_FENCED
+                            : report.quorumPolicy().equals("ignore")
+                                    ? Problem.SPLIT_BRAIN
+                                    : Problem.TWO_NODES;
+            found.add(
+                    Found.of(
+                            problem,
+                            "cluster",
+                            cluster.name(),
+                            "nodes",
+                            String.join(", ", cluster.voters())));
+        } else if (!enabled) {
+            found.add(Found.of(Problem.FENCING_OFF, "cluster", cluster.name()));
+        }
+        unwatched(resources, found);
+        for (Element constraint :
+                cluster.base()
+                        .childOrEmpty("configuration")
+                        .childOrEmpty("constraints")
+                        .children("rsc_location")) {
+            if (constraint.id().startsWith("cli-")) {
+                found.add(
+                        Found.of(Problem.MOVE_LEFT, "resource", constraint.attribute("rsc", "?")));
+            }
+        }
+        return found;
+    }
+
+    private static void unwatched(Element in, List<Found> found) {
+        for (Element child : in.children()) {
+            boolean resource = child.is("primitive") && !"stonith".equals(child.attribute("class"));
+            boolean watched =
+                    child.childOrEmpty("operations").children("op").stream()
+                            .anyMatch(
+                                    operation ->
+                                            "monitor".equals(operation.attribute("name"))
+                                                    && !operation
+                                                            .attribute("interval", "0")
+                                                            .matches("0+(ms|s)?"));
+            if (resource && !watched) {
+                found.add(Found.of(Problem.UNWATCHED_RESOURCE, "resource", child.id()));
+            }
+            unwatched(child, found);
+        }
+    }
+
+    /** A device that another node can use; a watchdog is none. */
+    private static boolean hasDevice(Element in) {
+        return (in.is("primitive") && "stonith".equals(in.attribute("class")))
+                || in.children().stream().anyMatch(ClusterChecks::hasDevice);
+    }
+
+    private static boolean hasResource(Element in) {
+        return (in.is("primitive") && !"stonith".equals(in.attribute("class")))
+                || in.children().stream().anyMatch(ClusterChecks::hasResource);
+    }
+}

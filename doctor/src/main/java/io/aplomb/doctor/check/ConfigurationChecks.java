@@ -1,0 +1,143 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.balancer.model.BackendPart;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.model.Server;
+import io.aplomb.base.Diagnostic;
+import io.aplomb.doctor.check.Problem.Severity;
+import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.TrackScript;
+import io.aplomb.vip.model.VrrpConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * What is wrong in configurations: all that their readers say, and what is allowed but does not do
+ * what a high availability is for.
+ */
+public final class ConfigurationChecks {
+    /** {@code killall -0 haproxy}, {@code pidof haproxy}, {@code pgrep haproxy}. */
+    private static final Pattern ASKS_FOR_PROCESS =
+            Pattern.compile("(\\S*/)?(killall -0|kill -0|pidof|pgrep)\\b.*");
+
+    private ConfigurationChecks() {}
+
+    /** What a reader said of a file. */
+    public static List<Found> diagnostics(List<Diagnostic> diagnostics) {
+        List<Found> found = new ArrayList<>();
+        for (Diagnostic diagnostic : diagnostics) {
+            Severity severity =
+                    switch (diagnostic.severity()) {
+                        case ERROR -> Severity.ERROR;
+                        case WARNING, ADVICE -> Severity.WARNING;
+                        case NOTICE -> Severity.ADVICE;
+                    };
+            String advice = diagnostic.suggestion();
+            found.add(
+                    Found.as(
+                            Problem.CONFIGURATION,
+                            severity,
+                            "place",
+                            diagnostic.position(),
+                            "message",
+                            diagnostic.message(),
+                            "advice",
+                            advice == null ? "" : advice));
+        }
+        return found;
+    }
+
+    /** Of a load balancer. */
+    public static List<Found> proxy(ProxyFile file) {
+        List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
+        ProxyConfig config = file.config();
+        if (config != null) {
+            for (Proxy proxy : config.proxies()) {
+                BackendPart backend = proxy.backend();
+                if (backend != null && !proxy.disabled()) {
+                    servers(proxy, backend.servers(), found);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void servers(Proxy proxy, List<Server> servers, List<Found> found) {
+        List<Server> unwatched =
+                servers.stream()
+                        .filter(each -> !each.check().enabled() && each.track() == null)
+                        .toList();
+        if (servers.size() > 1 && !unwatched.isEmpty()) {
+            found.add(
+                    Found.of(
+                            Problem.NO_CHECKS,
+                            "place",
+                            unwatched.getFirst().position(),
+                            "backend",
+                            proxy.name(),
+                            "servers",
+                            String.join(", ", unwatched.stream().map(Server::name).toList())));
+        }
+        if (servers.size() == 1) {
+            found.add(
+                    Found.of(
+                            Problem.ONE_SERVER,
+                            "place",
+                            servers.getFirst().position(),
+                            "backend",
+                            proxy.name(),
+                            "server",
+                            servers.getFirst().name()));
+        }
+        servers.stream()
+                .filter(each -> each.tls() != null && !each.tls().verify())
+                .findFirst()
+                .ifPresent(
+                        each ->
+                                found.add(
+                                        Found.of(
+                                                Problem.UNVERIFIED_SERVER,
+                                                "place",
+                                                each.position(),
+                                                "backend",
+                                                proxy.name())));
+    }
+
+    /** Of virtual routers; what weights do is told by {@link WeightChecks}. */
+    public static List<Found> routers(RouterFile file) {
+        List<Found> found = new ArrayList<>(diagnostics(file.diagnostics()));
+        VrrpConfig config = file.config();
+        if (config == null) {
+            return found;
+        }
+        for (Instance instance : config.instances()) {
+            if (instance.authentication() != null) {
+                found.add(
+                        Found.of(
+                                Problem.VRRP_PASSWORD,
+                                "place",
+                                instance.position(),
+                                "router",
+                                instance.name()));
+            }
+        }
+        for (TrackScript script : config.scripts()) {
+            if (ASKS_FOR_PROCESS.matcher(script.script().text()).matches()) {
+                found.add(
+                        Found.of(
+                                Problem.SHALLOW_SCRIPT,
+                                "place",
+                                script.position(),
+                                "script",
+                                script.name(),
+                                "command",
+                                script.script().text()));
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,60 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.join.EnrolClient;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.Opening;
+import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.RouterFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+
+/** What others must be able to reach a machine by, as its configurations have it. */
+public final class Openings {
+    private Openings() {}
+
+    /** By protocol and port, each once. */
+    public static List<Opening> of(Configurations configurations, String machine) {
+        List<Opening> all = new ArrayList<>();
+        for (RouterFile file : configurations.routers()) {
+            if (file.config() != null && !file.config().instances().isEmpty()) {
+                all.add(new Opening("vrrp", 0, "the other virtual routers"));
+            }
+        }
+        for (ProxyFile file : configurations.proxies()) {
+            for (Bind bind : binds(file)) {
+                if (bind.endpoint() instanceof EndpointSpec.Inet(var address, var port)
+                        && (address == null || !address.isLoopback())) {
+                    all.add(new Opening("tcp", port, "clients of the load balancer"));
+                }
+            }
+        }
+        for (Member member : configurations.members()) {
+            if (member.name().equals(machine)) {
+                all.add(new Opening("tcp", EnrolClient.PORT, "other machines' daemons"));
+                all.add(new Opening("tcp", member.linkPort(), "the cluster's links"));
+                all.add(new Opening("tcp", member.storePort(), "the cluster's store"));
+            }
+        }
+        TreeMap<String, Opening> once = new TreeMap<>();
+        all.forEach(each -> once.putIfAbsent(each.text(), each));
+        return once.values().stream().sorted().toList();
+    }
+
+    /** Where a load balancer listens; none where its configuration is refused. */
+    static List<Bind> binds(ProxyFile file) {
+        List<Bind> binds = new ArrayList<>();
+        if (file.config() != null) {
+            for (Proxy proxy : file.config().proxies()) {
+                if (proxy.frontend() != null && !proxy.disabled()) {
+                    binds.addAll(proxy.frontend().binds());
+                }
+            }
+        }
+        return binds;
+    }
+}

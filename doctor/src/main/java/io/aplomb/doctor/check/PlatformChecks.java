@@ -1,0 +1,98 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.Lookup;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/** What is well on each machine, but not on all together. */
+public final class PlatformChecks {
+    /** Logs can hardly be read side by side, and answers of caches and cookies get stale. */
+    private static final long CLOCK_MS = 1_000;
+
+    private PlatformChecks() {}
+
+    /**
+     * Compares another machine with this one; what is found is the other one's.
+     *
+     * @param askedMs the clock here when it was asked
+     * @param receivedMs the clock here when its answer came
+     */
+    public static List<Found> compare(Card here, Card other, long askedMs, long receivedMs) {
+        List<Found> found = new ArrayList<>();
+        long aheadMs = aheadMs(other, askedMs + other.tookMs(), receivedMs);
+        if (Math.abs(aheadMs) > CLOCK_MS) {
+            found.add(
+                    Found.of(
+                            Problem.CLOCK_DIFFERS,
+                            "time",
+                            (aheadMs > 0 ? "+" : "-") + seconds(Math.abs(aheadMs)),
+                            "other",
+                            here.machine()));
+        }
+        if (!other.zone().equals(here.zone())) {
+            found.add(
+                    Found.of(
+                            Problem.TIME_ZONE_DIFFERS,
+                            "zone",
+                            other.zone(),
+                            "otherZone",
+                            here.zone(),
+                            "other",
+                            here.machine()));
+        }
+        if (!other.version().equals(here.version())) {
+            found.add(
+                    Found.of(
+                            Problem.VERSION_DIFFERS,
+                            "version",
+                            other.version(),
+                            "otherVersion",
+                            here.version(),
+                            "other",
+                            here.machine()));
+        }
+        for (Lookup there : other.names()) {
+            for (Lookup own : here.names()) {
+                if (there.name().equals(own.name()) && differ(own, there)) {
+                    found.add(
+                            Found.of(
+                                    Problem.NAMES_DIFFER,
+                                    "name",
+                                    own.name(),
+                                    "addresses",
+                                    String.join(", ", there.addresses()),
+                                    "otherAddresses",
+                                    String.join(", ", own.addresses()),
+                                    "other",
+                                    here.machine()));
+                }
+            }
+        }
+        return found;
+    }
+
+    /** How far its clock is off at least: the way there and back takes time, too. */
+    private static long aheadMs(Card other, long earliestMs, long latestMs) {
+        return Math.max(0, other.atMs() - latestMs) + Math.min(0, other.atMs() - earliestMs);
+    }
+
+    /** A machine's own name may lead to its loopback; that is told of there. */
+    private static boolean differ(Lookup here, Lookup there) {
+        return !here.addresses().isEmpty()
+                && !there.addresses().isEmpty()
+                && !isLoopback(here)
+                && !isLoopback(there)
+                && !new HashSet<>(here.addresses()).equals(new HashSet<>(there.addresses()));
+    }
+
+    private static boolean isLoopback(Lookup lookup) {
+        return lookup.addresses().stream()
+                .allMatch(each -> each.startsWith("127.") || each.equals("::1"));
+    }
+
+    private static String seconds(long ms) {
+        return ms / 1000 + "." + ms / 100 % 10 + " s";
+    }
+}

@@ -1,0 +1,46 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.facts.ClusterFile;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.model.Instance;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Addresses that go from machine to machine: of virtual routers, and of the cluster. */
+public final class VirtualAddresses {
+    private VirtualAddresses() {}
+
+    /** All that configurations name. */
+    public static Set<IpAddress> of(Configurations wanted) {
+        Set<IpAddress> all = new HashSet<>();
+        for (RouterFile file : wanted.routers()) {
+            if (file.config() != null) {
+                for (Instance instance : file.config().instances()) {
+                    instance.addresses().forEach(each -> all.add(each.address()));
+                    instance.excludedAddresses().forEach(each -> all.add(each.address()));
+                }
+            }
+        }
+        for (ClusterFile cluster : wanted.clusters()) {
+            add(cluster.base().childOrEmpty("configuration").childOrEmpty("resources"), all);
+        }
+        return all;
+    }
+
+    private static void add(Element in, Set<IpAddress> all) {
+        for (Element child : in.children()) {
+            if (child.attribute("type", "").startsWith("IPaddr")) {
+                for (Element pair : child.childOrEmpty("instance_attributes").children("nvpair")) {
+                    IpAddress address = IpAddress.parse(pair.attribute("value", ""));
+                    if (pair.attribute("name", "").equals("ip") && address != null) {
+                        all.add(address);
+                    }
+                }
+            }
+            add(child, all);
+        }
+    }
+}

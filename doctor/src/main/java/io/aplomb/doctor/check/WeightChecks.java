@@ -1,0 +1,101 @@
+package io.aplomb.doctor.check;
+
+import io.aplomb.doctor.check.Problem.Severity;
+import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.VrrpConfig;
+import io.aplomb.vip.node.VrrpAdvice;
+import io.aplomb.vip.vrrp.advice.Advice;
+import io.aplomb.vip.vrrp.advice.PeerPriorities;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Whether a failure changes who has a virtual address. That depends on the other routers: on their
+ * configurations where they were given, else on what they say of themselves.
+ */
+public final class WeightChecks {
+    private WeightChecks() {}
+
+    /** For each file, in their order. */
+    public static List<Found> of(List<RouterFile> files, List<HeardAdvert> heard, boolean french) {
+        List<Found> found = new ArrayList<>();
+        for (RouterFile file : files) {
+            VrrpConfig config = file.config();
+            if (config != null) {
+                for (Advice advice : VrrpAdvice.about(config, peers(file, files, heard))) {
+                    if (matters(config, advice)) {
+                        found.add(told(file, config, advice, french));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /** In every pair one is not the highest: that is a mistake only where he is meant to be. */
+    private static boolean matters(VrrpConfig config, Advice advice) {
+        return advice.topic() != Advice.Topic.NEVER_PREFERRED
+                || config.instance(advice.router())
+                        .filter(each -> each.initialState() == Instance.State.MASTER)
+                        .isPresent();
+    }
+
+    private static Found told(RouterFile file, VrrpConfig config, Advice advice, boolean french) {
+        Severity severity =
+                switch (advice.severity()) {
+                    case ERROR -> Severity.ERROR;
+                    case WARNING, ADVICE -> Severity.WARNING;
+                    case NOTICE -> Severity.ADVICE;
+                };
+        Optional<Instance> instance = config.instance(advice.router());
+        return Found.as(
+                Problem.WEIGHTS,
+                severity,
+                "place",
+                instance.map(each -> each.position().toString()).orElse(file.file()),
+                "router",
+                advice.router(),
+                "message",
+                french ? advice.french() : advice.english());
+    }
+
+    /** By the number of the virtual router. */
+    private static Map<Integer, PeerPriorities> peers(
+            RouterFile own, List<RouterFile> files, List<HeardAdvert> heard) {
+        Map<Integer, PeerPriorities> peers = new HashMap<>();
+        for (HeardAdvert advert : heard) {
+            if (advert.trouble().isEmpty()) {
+                add(peers, advert.virtualRouterId(), advert.priority());
+            }
+        }
+        for (RouterFile other : files) {
+            if (other != own && other.config() != null) {
+                for (Instance instance : other.config().instances()) {
+                    add(
+                            peers,
+                            instance.virtualRouterId(),
+                            VrrpAdvice.healthyPriority(other.config(), instance));
+                }
+            }
+        }
+        return peers;
+    }
+
+    private static void add(Map<Integer, PeerPriorities> peers, int router, int priority) {
+        if (priority > 0) {
+            PeerPriorities _ =
+                    peers.merge(
+                            router,
+                            new PeerPriorities(priority, priority),
+                            (a, b) ->
+                                    new PeerPriorities(
+                                            Math.min(a.lowest(), b.lowest()),
+                                            Math.max(a.highest(), b.highest())));
+        }
+    }
+}

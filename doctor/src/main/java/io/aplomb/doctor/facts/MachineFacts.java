@@ -1,0 +1,36 @@
+package io.aplomb.doctor.facts;
+
+import java.util.List;
+
+/**
+ * All that is known of a machine at a moment.
+ *
+ * @param card what it is compared with others by
+ */
+public record MachineFacts(
+        Card card,
+        Clock clock,
+        Kernel kernel,
+        Memory memory,
+        Surroundings surroundings,
+        List<Disk> disks,
+        List<Program> programs,
+        List<Listener> listeners,
+        List<LocalAddress> addresses,
+        List<Lookup> lookups,
+        List<CertificateFile> certificates,
+        List<HeardAdvert> heard,
+        Firewall firewall,
+        Configurations configurations) {
+
+    /** Keeps copies. */
+    public MachineFacts {
+        disks = List.copyOf(disks);
+        programs = List.copyOf(programs);
+        listeners = List.copyOf(listeners);
+        addresses = List.copyOf(addresses);
+        lookups = List.copyOf(lookups);
+        certificates = List.copyOf(certificates);
+        heard = List.copyOf(heard);
+    }
+}

@@ -1,0 +1,66 @@
+package io.aplomb.doctor.gather;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Asks programs of the machine. */
+final class CommandOutput {
+    private static final int LIMIT_SECONDS = 10;
+
+    /** Servers' programs are there, which ordinary users often do not have on their path. */
+    private static final String SYSTEM_FOLDERS = ":/usr/local/sbin:/usr/sbin:/sbin";
+
+    private CommandOutput() {}
+
+    /**
+     * What a program prints; empty where it is not installed.
+     *
+     * @throws IOException where it refuses or takes too long, with what it says
+     */
+    static Optional<String> of(String program, String... words) throws IOException {
+        Optional<Path> file = find(program);
+        if (file.isEmpty()) {
+            return Optional.empty();
+        }
+        String[] command = new String[words.length + 1];
+        command[0] = file.get().toString();
+        System.arraycopy(words, 0, command, 1, words.length);
+        Path output = Files.createTempFile("aplomb-doctor", ".out");
+        Path complaint = Files.createTempFile("aplomb-doctor", ".err");
+        try {
+            // by a file: a program that hangs would hold who reads from a pipe
+            Process process =
+                    new ProcessBuilder(command)
+                            .redirectOutput(output.toFile())
+                            .redirectError(complaint.toFile())
+                            .start();
+            process.getOutputStream().close();
+            boolean ended = process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS);
+            Process _ = process.destroyForcibly();
+            if (!ended || process.exitValue() != 0) {
+                String why = ended ? Files.readString(complaint).strip() : "hangs";
+                throw new IOException(String.join(" ", command) + ": " + why);
+            }
+            return Optional.of(Files.readString(output));
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IOException(program + " was interrupted", stopped);
+        } finally {
+            Files.delete(output);
+            Files.delete(complaint);
+        }
+    }
+
+    private static Optional<Path> find(String program) {
+        String folders = System.getenv().getOrDefault("PATH", "") + SYSTEM_FOLDERS;
+        return Arrays.stream(folders.split(":"))
+                .filter(folder -> !folder.isEmpty())
+                .map(folder -> Path.of(folder, program))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
+    }
+}

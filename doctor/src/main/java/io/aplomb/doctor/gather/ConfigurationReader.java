@@ -1,0 +1,238 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.balancer.haproxy.compile.HaproxyConfig;
+import io.aplomb.balancer.haproxy.syntax.ConfigSource;
+import io.aplomb.balancer.service.DiskFiles;
+import io.aplomb.balancer.service.cli.ConfigurationFiles;
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.doctor.facts.ClusterFile;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.cli.KeepalivedDisk;
+import io.aplomb.vip.keepalived.KeepalivedFiles;
+import io.aplomb.vip.keepalived.compile.KeepalivedConfig;
+import io.aplomb.vip.model.VrrpConfig;
+import io.aplomb.vip.node.MachineReview;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Reads configurations as the programs do that serve them. */
+public final class ConfigurationReader {
+    static final Path HAPROXY = Path.of("/etc/haproxy/haproxy.cfg");
+    static final Path KEEPALIVED = Path.of("/etc/keepalived/keepalived.conf");
+
+    private static final Pattern ROUTERS =
+            Pattern.compile("(?m)^\\s*(vrrp_instance|virtual_server|global_defs|vrrp_script)\\b");
+    private static final Pattern PROXIES =
+            Pattern.compile("(?m)^\\s*(global|defaults|frontend|backend|listen)\\b[^{;]*$");
+    private static final Pattern ORDERS = Pattern.compile("(?m)^\\s*(pcs|aplomb)\\s+\\w+\\s+\\w");
+
+    private final String host;
+    private final FileResolver files;
+    private final KeepalivedFiles texts;
+    private final boolean here;
+
+    private ConfigurationReader(
+            String host, FileResolver files, KeepalivedFiles texts, boolean here) {
+        this.host = host;
+        this.files = files;
+        this.texts = texts;
+        this.here = here;
+    }
+
+    /**
+     * With the files of this machine.
+     *
+     * @param host its name
+     * @param here whether what is read is to serve on this machine, so that its programs, users and
+     *     interfaces matter
+     */
+    public static ConfigurationReader ofMachine(String host, boolean here) {
+        return new ConfigurationReader(
+                host, new DiskFiles(Path.of("").toAbsolutePath()), new KeepalivedDisk(), here);
+    }
+
+    /** With other files than this machine's. */
+    static ConfigurationReader of(String host, FileResolver files, KeepalivedFiles texts) {
+        return new ConfigurationReader(host, files, texts, false);
+    }
+
+    /** A file that is no configuration that is known here; the message is for the user. */
+    public static final class UnknownFileException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnknownFileException(String message) {
+            super(message);
+        }
+    }
+
+    /** What programs that run were started with; where none runs, what is at the usual places. */
+    Configurations inForce(List<Program> programs) {
+        List<ProxyFile> proxies = new ArrayList<>();
+        List<RouterFile> routers = new ArrayList<>();
+        for (List<String> names : named(programs, Part.PROXY, HAPROXY)) {
+            proxies.add(proxy(names, Map.of()));
+        }
+        for (List<String> names : named(programs, Part.VRRP, KEEPALIVED)) {
+            routers.add(routers(names.getFirst()));
+        }
+        return new Configurations(proxies, routers, List.of(), List.of());
+    }
+
+    /**
+     * Refuses configurations of which something is missing.
+     *
+     * @throws IOException what, each with its place
+     */
+    static void requireAll(Configurations read) throws IOException {
+        for (Path usual : List.of(HAPROXY, KEEPALIVED)) {
+            if (!Files.notExists(usual) && !Files.isReadable(usual)) {
+                throw new IOException("cannot read " + usual + " as this user");
+            }
+        }
+        Diagnostics missing = new Diagnostics();
+        read.proxies().stream()
+                .filter(file -> file.config() == null)
+                .forEach(file -> missing.addAll(file.diagnostics()));
+        read.routers().stream()
+                .filter(file -> file.config() == null)
+                .forEach(file -> missing.addAll(file.diagnostics()));
+        if (missing.hasErrors()) {
+            throw new IOException(
+                    "what a configuration needs is not known before it can be read:%n%s"
+                            .formatted(missing.render().strip()));
+        }
+    }
+
+    private static Set<List<String>> named(List<Program> programs, Part part, Path usual) {
+        Set<List<String>> named = new LinkedHashSet<>();
+        for (Program program : programs) {
+            if (program.part() == part && !program.files().isEmpty()) {
+                named.add(program.files());
+            }
+        }
+        if (named.isEmpty() && Files.isReadable(usual)) {
+            named.add(List.of(usual.toString()));
+        }
+        return named;
+    }
+
+    /**
+     * Files that somebody names, whatever they are of.
+     *
+     * @throws UnknownFileException for one that is of none of the known kinds
+     */
+    public Configurations read(List<Path> paths, OffsetDateTime now)
+            throws IOException, UnknownFileException {
+        List<ProxyFile> proxies = new ArrayList<>();
+        List<RouterFile> routers = new ArrayList<>();
+        List<ClusterFile> clusters = new ArrayList<>();
+        for (Path path : paths) {
+            String name = path.toString();
+            String text = Files.readString(path, StandardCharsets.ISO_8859_1);
+            if (text.contains("<cib")) {
+                Diagnostics diagnostics = new Diagnostics();
+                Optional<Element> base = CibReader.read(Files.readString(path), name, diagnostics);
+                clusters.add(cluster(name, base, diagnostics.all()));
+            } else if (ROUTERS.matcher(text).find()) {
+                routers.add(routers(name));
+            } else if (ORDERS.matcher(text).find()) {
+                clusters.add(PcsScript.read(name, text, now));
+            } else if (PROXIES.matcher(text).find()) {
+                proxies.add(proxy(List.of(name), Map.of()));
+            } else {
+                throw new UnknownFileException(
+                        ("%s: this is no configuration that is known here: haproxy.cfg,"
+                                        + " keepalived.conf, a cluster's XML (aplomb cluster cib)"
+                                        + " or a script of pcs commands")
+                                .formatted(name));
+            }
+        }
+        return new Configurations(proxies, routers, clusters, List.of());
+    }
+
+    private static ClusterFile cluster(
+            String name, Optional<Element> base, List<Diagnostic> diagnostics) {
+        Element root = base.orElseGet(() -> Element.of("cib", Map.of()));
+        return new ClusterFile(name, voters(root), root, diagnostics);
+    }
+
+    /** Nodes that are members; guests and remote ones have no voice. */
+    static List<String> voters(Element base) {
+        return base.childOrEmpty("configuration").childOrEmpty("nodes").children("node").stream()
+                .filter(node -> node.attribute("type", "member").equals("member"))
+                .map(node -> node.attribute("uname", node.id()))
+                .toList();
+    }
+
+    /**
+     * A load balancer's.
+     *
+     * @param variables that the configuration may use, besides those of this process
+     */
+    private ProxyFile proxy(List<String> names, Map<String, String> variables) {
+        List<ConfigSource> sources = new ArrayList<>();
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        environment.putAll(variables);
+        try {
+            for (Path file : ConfigurationFiles.expand(names, Path.of("").toAbsolutePath())) {
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                sources.add(new ConfigSource(shown(file, names), text));
+            }
+        } catch (ConfigurationFiles.MissingException | IOException unreadable) {
+            return new ProxyFile(names, null, List.of(unreadable(names.getFirst(), unreadable)));
+        }
+        var result =
+                HaproxyConfig.load(
+                        sources,
+                        environment,
+                        files,
+                        io.aplomb.balancer.haproxy.compile.LoadOptions.forHost(host));
+        return new ProxyFile(names, result.config(), result.diagnostics());
+    }
+
+    /** As it was named, where it was. */
+    private static String shown(Path file, List<String> names) {
+        return names.stream()
+                .filter(name -> Path.of(name).toAbsolutePath().equals(file.toAbsolutePath()))
+                .findFirst()
+                .orElse(file.toString());
+    }
+
+    private static Diagnostic unreadable(String name, Exception why) {
+        return Diagnostic.error(SourcePosition.ofFile(name), String.valueOf(why.getMessage()));
+    }
+
+    private RouterFile routers(String name) {
+        var result =
+                KeepalivedConfig.load(
+                        name,
+                        texts,
+                        io.aplomb.vip.keepalived.LoadOptions.forHost(host, host.hashCode()));
+        List<Diagnostic> diagnostics = new ArrayList<>(result.diagnostics());
+        VrrpConfig config = result.config();
+        if (config != null && here) {
+            diagnostics.addAll(MachineReview.of(config).findings());
+        }
+        return new RouterFile(name, config, diagnostics);
+    }
+}

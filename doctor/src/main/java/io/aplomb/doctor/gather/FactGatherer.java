@@ -1,0 +1,284 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.EndpointSpec;
+import io.aplomb.balancer.model.Proxy;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.balancer.tls.CertificateReview;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.node.NodeFiles;
+import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.CertificateFile;
+import io.aplomb.doctor.facts.ClusterFile;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.Disk;
+import io.aplomb.doctor.facts.Firewall;
+import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.LocalAddress;
+import io.aplomb.doctor.facts.Lookup;
+import io.aplomb.doctor.facts.MachineFacts;
+import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.linux.Accounts;
+import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.VrrpConfig;
+import io.aplomb.vip.node.AdvertEar;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Asks this machine for all its facts. Takes as long as adverts need to come, some seconds. */
+public final class FactGatherer {
+    private static final Path LOGS = Path.of("/var/log");
+
+    /** Slower virtual routers than this are not heard; nobody waits that long. */
+    private static final long LONGEST_ADVERT_NS = 3_000_000_000L;
+
+    private final String machine;
+    private final String version;
+    private final Path state;
+
+    /**
+     * Asks for nothing yet.
+     *
+     * @param machine its name in the cluster
+     * @param version of this program
+     * @param state directory of the cluster's daemon
+     */
+    public FactGatherer(String machine, String version, Path state) {
+        this.machine = machine;
+        this.version = version;
+        this.state = state;
+    }
+
+    /** Something that may be hidden from this user. */
+    private interface Question<T> {
+        T answer() throws IOException;
+    }
+
+    /** What the doctor may not see he does not examine. */
+    private static <T> T seen(Question<T> question, T otherwise) {
+        try {
+            return question.answer();
+        } catch (IOException hidden) {
+            return otherwise;
+        }
+    }
+
+    /**
+     * Looks at everything that this user may see.
+     *
+     * @param base of the cluster that runs here; empty for none
+     */
+    public MachineFacts gather(Optional<Element> base) {
+        long startNs = System.nanoTime();
+        List<Program> programs = seen(ProgramTable::read, List.of());
+        List<LocalAddress> addresses = seen(LocalFacts::addresses, List.of());
+        Configurations configurations =
+                configurations(programs, seen(this::members, List.of()), base);
+        List<HeardAdvert> heard = heard(configurations);
+        List<Lookup> lookups = lookups(configurations);
+        return new MachineFacts(
+                card(startNs, configurations, lookups),
+                LocalFacts.clock(),
+                LocalFacts.kernel(addresses),
+                LocalFacts.memory(),
+                LocalFacts.surroundings(),
+                disks(),
+                programs,
+                ListenerTable.read(),
+                addresses,
+                lookups,
+                certificates(configurations),
+                heard,
+                seen(RunningFirewall::read, new Firewall("", List.of())),
+                configurations);
+    }
+
+    /**
+     * What the operating system is to be like follows from these: all of it is there, and nothing
+     * that takes time, as adverts, names, certificates and disks.
+     *
+     * @throws IOException what cannot be read and why, for a person: what is not known would be
+     *     taken for what nobody wants
+     */
+    public MachineFacts gatherForChanges(Optional<Element> base) throws IOException {
+        if (Files.isDirectory(state) && !Files.isReadable(state)) {
+            throw new IOException("cannot read " + state + " as this user");
+        }
+        List<Program> programs = ProgramTable.read();
+        List<LocalAddress> addresses = LocalFacts.addresses();
+        List<Member> members = members();
+        if (base.isEmpty() && !members.isEmpty()) {
+            throw new IOException(
+                    "this machine belongs to a cluster, and its daemon does not tell of it:"
+                            + " 'aplomb cluster status' says why");
+        }
+        Configurations configurations = configurations(programs, members, base);
+        ConfigurationReader.requireAll(configurations);
+        return new MachineFacts(
+                card(System.nanoTime(), configurations, List.of()),
+                LocalFacts.clock(),
+                LocalFacts.kernel(addresses),
+                LocalFacts.memory(),
+                LocalFacts.surroundings(),
+                List.of(),
+                programs,
+                List.of(),
+                addresses,
+                List.of(),
+                List.of(),
+                List.of(),
+                RunningFirewall.read(),
+                configurations);
+    }
+
+    private Configurations configurations(
+            List<Program> programs, List<Member> members, Optional<Element> base) {
+        Configurations read = ConfigurationReader.ofMachine(machine, true).inForce(programs);
+        List<String> voters = members.stream().filter(Member::votes).map(Member::name).toList();
+        List<ClusterFile> clusters =
+                base.map(each -> List.of(new ClusterFile("cluster", voters, each, List.of())))
+                        .orElse(List.of());
+        return new Configurations(read.proxies(), read.routers(), clusters, members);
+    }
+
+    private List<Member> members() throws IOException {
+        return new NodeFiles(state).membership().map(each -> each.members()).orElse(List.of());
+    }
+
+    private Card card(long startNs, Configurations configurations, List<Lookup> lookups) {
+        Set<String> nodes = new LinkedHashSet<>();
+        configurations.members().forEach(member -> nodes.add(member.name()));
+        return new Card(
+                machine,
+                version,
+                System.currentTimeMillis(),
+                TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
+                ZoneId.systemDefault().getId(),
+                lookups.stream().filter(each -> nodes.contains(each.name())).toList());
+    }
+
+    private List<Disk> disks() {
+        List<Disk> disks = new ArrayList<>();
+        for (Path folder : List.of(state, LOGS)) {
+            try {
+                disks.add(LocalFacts.disk(folder, folder.equals(state)));
+            } catch (IOException hidden) {
+                // nothing can be said of it
+            }
+        }
+        return disks;
+    }
+
+    private List<Lookup> lookups(Configurations configurations) {
+        Set<String> names = new LinkedHashSet<>();
+        names.add(machine);
+        configurations.members().forEach(member -> names.add(member.name()));
+        for (ProxyFile file : configurations.proxies()) {
+            if (file.config() != null) {
+                names.addAll(hosts(file.config()));
+            }
+        }
+        return names.stream().map(LocalFacts::lookup).toList();
+    }
+
+    private static List<String> hosts(ProxyConfig config) {
+        return config.proxies().stream()
+                .map(Proxy::backend)
+                .filter(Objects::nonNull)
+                .flatMap(backend -> backend.servers().stream())
+                .filter(server -> server.endpoint() instanceof EndpointSpec.Host)
+                .map(server -> ((EndpointSpec.Host) server.endpoint()).name())
+                .toList();
+    }
+
+    private static List<CertificateFile> certificates(Configurations configurations) {
+        List<CertificateFile> certificates = new ArrayList<>();
+        Set<String> known = new LinkedHashSet<>();
+        for (ProxyFile file : configurations.proxies()) {
+            ProxyConfig config = file.config();
+            if (config == null) {
+                continue;
+            }
+            String named = config.global().process().user();
+            String user = named == null ? "" : named;
+            for (Proxy proxy : config.proxies()) {
+                for (Bind bind :
+                        proxy.frontend() == null ? List.<Bind>of() : proxy.frontend().binds()) {
+                    if (bind.tls() != null) {
+                        CertificateReview.of(bind.tls(), config.global().tls().search()).stream()
+                                .filter(each -> known.add(each.file()))
+                                .forEach(each -> certificates.add(certificate(each, user)));
+                    }
+                }
+            }
+        }
+        return certificates;
+    }
+
+    private static CertificateFile certificate(CertificateReview review, String user) {
+        return new CertificateFile(
+                review.file(),
+                review.trouble(),
+                review.untilMs(),
+                review.names(),
+                review.chainEnds(),
+                review.keyFits(),
+                user,
+                user.isEmpty() || reads(user, Path.of(review.file())));
+    }
+
+    private static boolean reads(String user, Path file) {
+        Optional<Accounts.User> account = Accounts.user(user);
+        try {
+            return account.isEmpty() || FileRights.reads(account.get(), file);
+        } catch (IOException hidden) {
+            return true;
+        }
+    }
+
+    private static List<HeardAdvert> heard(Configurations configurations) {
+        List<HeardAdvert> heard = new ArrayList<>();
+        for (RouterFile file : configurations.routers()) {
+            VrrpConfig config = file.config();
+            if (config != null && !config.instances().isEmpty()) {
+                try {
+                    AdvertEar.listen(config, Duration.ofNanos(advertTimeNs(config)))
+                            .forEach(each -> heard.add(advert(each)));
+                } catch (IOException refused) {
+                    // without the rights to hear
+                }
+            }
+        }
+        return heard;
+    }
+
+    /** As long as the slowest takes to say something, and half as long again. */
+    private static long advertTimeNs(VrrpConfig config) {
+        long slowestNs =
+                config.instances().stream().mapToLong(Instance::advertIntervalNs).max().orElse(0);
+        return Math.min(slowestNs + slowestNs / 2, LONGEST_ADVERT_NS);
+    }
+
+    private static HeardAdvert advert(AdvertEar.Heard heard) {
+        return new HeardAdvert(
+                heard.interfaceName(),
+                heard.source().toString(),
+                heard.virtualRouterId(),
+                heard.priority(),
+                heard.addresses().stream().map(Object::toString).toList(),
+                heard.trouble());
+    }
+}

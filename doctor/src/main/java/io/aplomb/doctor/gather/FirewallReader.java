@@ -1,0 +1,258 @@
+package io.aplomb.doctor.gather;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import io.aplomb.doctor.facts.Firewall.Chain;
+import io.aplomb.doctor.facts.Firewall.Condition;
+import io.aplomb.doctor.facts.Firewall.Range;
+import io.aplomb.doctor.facts.Firewall.Rule;
+import io.aplomb.doctor.facts.Firewall.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what {@code nft -j list ruleset} prints (libnftables-json(5)). What is not understood
+ * becomes a condition of which nothing is known. Pure.
+ */
+final class FirewallReader {
+    /** Those that see IPv4; a chain for IPv6 alone says nothing of it. */
+    private static final Set<String> FAMILIES = Set.of("ip", "inet");
+
+    private static final int HIGHEST_PORT = 65_535;
+    private static final Map<String, Verdict> VERDICTS =
+            Map.of(
+                    "accept", Verdict.ACCEPT,
+                    "drop", Verdict.DROP,
+                    "reject", Verdict.DROP,
+                    "return", Verdict.RETURN,
+                    "jump", Verdict.JUMP,
+                    "goto", Verdict.GOTO);
+
+    /** Protocols that nft names by number where the machine has no /etc/protocols. */
+    private static final Map<String, String> NUMBERS =
+            Map.of("6", "tcp", "17", "udp", "112", "vrrp");
+
+    private final Map<String, List<Rule>> rules = new LinkedHashMap<>();
+    private final Map<String, JsonElement> sets = new LinkedHashMap<>();
+
+    private FirewallReader() {}
+
+    /** All chains; none where the text is no list of rules. */
+    static List<Chain> read(String text) {
+        try {
+            return new FirewallReader().chains(JsonParser.parseString(text).getAsJsonObject());
+        } catch (JsonParseException | IllegalStateException unreadable) {
+            return List.of();
+        }
+    }
+
+    private List<Chain> chains(JsonObject all) {
+        List<JsonObject> heads = new ArrayList<>();
+        JsonArray parts = all.getAsJsonArray("nftables");
+        for (JsonElement part : parts) {
+            JsonObject set = part.getAsJsonObject().getAsJsonObject("set");
+            if (set != null && set.has("elem")) {
+                sets.put(place(set, "name"), set.get("elem"));
+            }
+        }
+        for (JsonElement part : parts) {
+            JsonObject chain = part.getAsJsonObject().getAsJsonObject("chain");
+            if (chain != null) {
+                heads.add(chain);
+                rules.put(place(chain, "name"), new ArrayList<>());
+            }
+            JsonObject rule = part.getAsJsonObject().getAsJsonObject("rule");
+            if (rule != null) {
+                List<Rule> list = rules.get(place(rule, "chain"));
+                if (list != null) {
+                    list.addAll(rules(rule));
+                }
+            }
+        }
+        return heads.stream().map(this::chain).toList();
+    }
+
+    private Chain chain(JsonObject head) {
+        return new Chain(
+                text(head, "family") + " " + text(head, "table"),
+                text(head, "name"),
+                text(head, "hook").equals("input") && FAMILIES.contains(text(head, "family")),
+                text(head, "policy").equals("drop") ? Verdict.DROP : Verdict.ACCEPT,
+                rules.getOrDefault(place(head, "name"), List.of()));
+    }
+
+    private static String place(JsonObject part, String name) {
+        return text(part, "family") + " " + text(part, "table") + " " + text(part, name);
+    }
+
+    private static String text(JsonObject object, String member) {
+        JsonElement value = object.get(member);
+        return value != null && value.isJsonPrimitive() ? value.getAsString() : "";
+    }
+
+    /** One, or one for each entry of a map of verdicts. */
+    private List<Rule> rules(JsonObject rule) {
+        String table = text(rule, "family") + " " + text(rule, "table");
+        List<Condition> conditions = new ArrayList<>();
+        for (JsonElement each : rule.getAsJsonArray("expr")) {
+            String name = each.getAsJsonObject().keySet().iterator().next();
+            JsonElement body = each.getAsJsonObject().get(name);
+            Verdict verdict = VERDICTS.get(name);
+            if (verdict != null) {
+                String target = body.isJsonObject() ? text(body.getAsJsonObject(), "target") : "";
+                return List.of(made(rule, conditions, verdict, target));
+            }
+            switch (name) {
+                case "match" -> conditions.add(match(body.getAsJsonObject(), table));
+                case "vmap" -> {
+                    return map(rule, body.getAsJsonObject(), conditions);
+                }
+                case "counter", "log", "comment", "mangle", "notrack" -> {
+                    // they ask for nothing
+                }
+                default -> conditions.add(new Condition.Other());
+            }
+        }
+        return List.of(made(rule, conditions, Verdict.CONTINUE, ""));
+    }
+
+    private static Rule made(
+            JsonObject rule, List<Condition> conditions, Verdict verdict, String target) {
+        JsonElement handle = rule.get("handle");
+        return new Rule(
+                conditions,
+                verdict,
+                target,
+                handle == null ? 0 : handle.getAsLong(),
+                text(rule, "comment"));
+    }
+
+    private List<Rule> map(JsonObject rule, JsonObject map, List<Condition> conditions) {
+        String table = text(rule, "family") + " " + text(rule, "table");
+        List<Rule> all = new ArrayList<>();
+        JsonElement data = map.get("data");
+        JsonElement entries = data.isJsonObject() ? data.getAsJsonObject().get("set") : null;
+        if (entries == null || !entries.isJsonArray()) {
+            return all;
+        }
+        for (JsonElement entry : entries.getAsJsonArray()) {
+            JsonElement key = entry.getAsJsonArray().get(0);
+            JsonObject order = entry.getAsJsonArray().get(1).getAsJsonObject();
+            String name = order.keySet().iterator().next();
+            List<Condition> own = new ArrayList<>(conditions);
+            own.add(condition(map.get("key"), key, false, table));
+            JsonElement body = order.get(name);
+            all.add(
+                    made(
+                            rule,
+                            own,
+                            VERDICTS.getOrDefault(name, Verdict.CONTINUE),
+                            body.isJsonObject() ? text(body.getAsJsonObject(), "target") : ""));
+        }
+        return all;
+    }
+
+    private Condition match(JsonObject match, String table) {
+        String operator = text(match, "op");
+        return switch (operator) {
+            case "==", "in", "!=" ->
+                    condition(match.get("left"), match.get("right"), operator.equals("!="), table);
+            default -> new Condition.Other();
+        };
+    }
+
+    private Condition condition(
+            JsonElement left, JsonElement right, boolean negated, String table) {
+        String asked = asked(left);
+        Optional<List<JsonElement>> values = values(right, table);
+        if (values.isEmpty()) {
+            return new Condition.Other();
+        }
+        List<String> names = values.get().stream().map(FirewallReader::name).toList();
+        return switch (asked) {
+            case "protocol" -> new Condition.Protocol(names, negated);
+            case "th", "tcp", "udp", "sctp" -> {
+                List<Range> ranges = new ArrayList<>();
+                values.get().forEach(value -> range(value).ifPresent(ranges::add));
+                yield ranges.size() == names.size()
+                        ? new Condition.Port(asked.equals("th") ? "" : asked, ranges, negated)
+                        : new Condition.Other();
+            }
+            case "state" -> new Condition.State(names, negated);
+            case "interface" -> new Condition.Interface(names, negated);
+            default -> new Condition.Other();
+        };
+    }
+
+    /** What a rule looks at, in a word; empty for what is not known here. */
+    private static String asked(@Nullable JsonElement left) {
+        if (left == null || !left.isJsonObject()) {
+            return "";
+        }
+        JsonObject object = left.getAsJsonObject();
+        JsonObject meta = object.getAsJsonObject("meta");
+        if (meta != null) {
+            return switch (text(meta, "key")) {
+                case "l4proto" -> "protocol";
+                case "iifname", "iif" -> "interface";
+                default -> "";
+            };
+        }
+        JsonObject state = object.getAsJsonObject("ct");
+        if (state != null) {
+            return text(state, "key").equals("state") ? "state" : "";
+        }
+        JsonObject payload = object.getAsJsonObject("payload");
+        if (payload == null) {
+            return "";
+        }
+        String protocol = text(payload, "protocol");
+        return switch (text(payload, "field")) {
+            case "protocol", "nexthdr" -> "protocol";
+            case "dport" -> protocol;
+            default -> "";
+        };
+    }
+
+    /** Of a value, a list or a named set; empty for what else there may be. */
+    private Optional<List<JsonElement>> values(@Nullable JsonElement right, String table) {
+        if (right == null) {
+            return Optional.empty();
+        }
+        if (right.isJsonArray()) {
+            return Optional.of(right.getAsJsonArray().asList());
+        }
+        if (right.isJsonObject() && right.getAsJsonObject().has("set")) {
+            return values(right.getAsJsonObject().get("set"), table);
+        }
+        if (right.isJsonPrimitive() && right.getAsString().startsWith("@")) {
+            JsonElement set = sets.get(table + " " + right.getAsString().substring(1));
+            return set == null ? Optional.of(List.of()) : values(set, table);
+        }
+        return Optional.of(List.of(right));
+    }
+
+    private static String name(JsonElement value) {
+        String name = value.isJsonPrimitive() ? value.getAsString() : value.toString();
+        return NUMBERS.getOrDefault(name, name);
+    }
+
+    private static Optional<Range> range(JsonElement value) {
+        if (value.isJsonObject() && value.getAsJsonObject().has("range")) {
+            JsonArray ends = value.getAsJsonObject().getAsJsonArray("range");
+            return Optional.of(new Range(ends.get(0).getAsInt(), ends.get(1).getAsInt()));
+        }
+        boolean number = value.isJsonPrimitive() && value.getAsString().matches("\\d{1,5}");
+        return number && value.getAsInt() <= HIGHEST_PORT
+                ? Optional.of(new Range(value.getAsInt(), value.getAsInt()))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,119 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.doctor.facts.Listener;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.RunningProcess;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Who listens for TCP on this machine (proc_pid_net(5)). */
+final class ListenerTable {
+    private static final Path PROC = Path.of("/proc");
+    private static final String LISTENING = "0A";
+    private static final int LOCAL = 1;
+    private static final int STATE = 3;
+    private static final int INODE = 9;
+
+    private ListenerTable() {}
+
+    /** A socket that listens, before it is known whose it is. */
+    record Socket(@Nullable IpAddress address, int port, String inode) {}
+
+    static List<Listener> read() {
+        List<Socket> sockets = new ArrayList<>();
+        for (String file : List.of("tcp", "tcp6")) {
+            try {
+                sockets.addAll(parse(Files.readString(PROC.resolve("net").resolve(file))));
+            } catch (IOException absent) {
+                // a kernel without IPv6
+            }
+        }
+        Map<String, Integer> owners = owners();
+        List<Listener> listeners = new ArrayList<>();
+        for (Socket socket : sockets) {
+            int pid = owners.getOrDefault(socket.inode(), 0);
+            listeners.add(
+                    new Listener(
+                            socket.address(),
+                            socket.port(),
+                            pid,
+                            ProcessTable.find(pid).map(RunningProcess::name).orElse("")));
+        }
+        return listeners;
+    }
+
+    /** The lines of {@code /proc/net/tcp}. */
+    static List<Socket> parse(String table) {
+        return table.lines()
+                .skip(1)
+                .map(line -> line.strip().split("\\s+"))
+                .filter(fields -> fields.length > INODE && fields[STATE].equals(LISTENING))
+                .map(ListenerTable::socket)
+                .toList();
+    }
+
+    private static Socket socket(String... fields) {
+        int colon = fields[LOCAL].indexOf(':');
+        IpAddress address = address(fields[LOCAL].substring(0, colon));
+        int port = Integer.parseInt(fields[LOCAL].substring(colon + 1), 16);
+        boolean all = address.masked(0).equals(address);
+        return new Socket(all ? null : address, port, fields[INODE]);
+    }
+
+    /** Words of 32 bits in the order of this machine. */
+    private static IpAddress address(String hex) {
+        byte[] octets = HexFormat.of().parseHex(hex);
+        ByteBuffer words = ByteBuffer.wrap(octets).order(ByteOrder.nativeOrder());
+        ByteBuffer network = ByteBuffer.allocate(octets.length);
+        while (words.hasRemaining()) {
+            network.putInt(words.getInt());
+        }
+        IpAddress address = IpAddress.ofBytes(network.array());
+        IpAddress mapped = address.v6() ? address.toV4() : null;
+        return mapped == null ? address : mapped;
+    }
+
+    /** Processes by the inodes of their sockets; those of others only root may know. */
+    private static Map<String, Integer> owners() {
+        Map<String, Integer> owners = new HashMap<>();
+        try {
+            for (int pid : ProcessTable.pids()) {
+                try (DirectoryStream<Path> descriptors =
+                        Files.newDirectoryStream(PROC.resolve(pid + "/fd"))) {
+                    for (Path descriptor : descriptors) {
+                        inode(descriptor).ifPresent(inode -> owners.putIfAbsent(inode, pid));
+                    }
+                } catch (IOException | DirectoryIteratorException hidden) {
+                    // another user's, or gone
+                }
+            }
+        } catch (IOException hidden) {
+            return owners;
+        }
+        return owners;
+    }
+
+    private static Optional<String> inode(Path descriptor) {
+        try {
+            String target = Files.readSymbolicLink(descriptor).toString();
+            return target.startsWith("socket:[")
+                    ? Optional.of(target.substring("socket:[".length(), target.length() - 1))
+                    : Optional.empty();
+        } catch (IOException gone) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,259 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.Disk;
+import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.LocalAddress;
+import io.aplomb.doctor.facts.Lookup;
+import io.aplomb.doctor.facts.Memory;
+import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.linux.KernelClock;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.RunningProcess;
+import io.aplomb.linux.SystemCallException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Single facts of this machine, each by one question. */
+final class LocalFacts {
+    private static final Path SETTINGS = Path.of("/proc/sys");
+    private static final Path UNITS = Path.of("/etc/systemd/system");
+    private static final Path SELINUX = Path.of("/etc/selinux/config");
+    private static final long KIB = 1024;
+
+    /** /proc names processes by 15 letters at most. */
+    private static final Set<String> KEEPERS =
+            Set.of("chronyd", "ntpd", "systemd-timesyn", "openntpd", "ptp4l", "phc2sys");
+
+    private static final Set<String> RIVALS =
+            Set.of("haproxy", "keepalived", "corosync", "pacemaker", "heartbeat");
+
+    private static final List<String> GLOBAL_SETTINGS =
+            List.of(
+                    "net.ipv4.ip_nonlocal_bind",
+                    "net.ipv6.ip_nonlocal_bind",
+                    "net.ipv4.ip_forward",
+                    "net.ipv4.ip_local_port_range",
+                    "net.ipv4.tcp_tw_reuse",
+                    "net.core.somaxconn",
+                    "net.ipv4.conf.all.rp_filter",
+                    "net.ipv4.conf.all.arp_ignore",
+                    "net.ipv4.conf.all.arp_announce",
+                    "fs.nr_open",
+                    "vm.swappiness");
+
+    private static final List<String> INTERFACE_SETTINGS =
+            List.of("rp_filter", "arp_ignore", "arp_announce");
+
+    /** The median of some: a single one may meet somebody else's. */
+    private static final int WRITES = 7;
+
+    private static final int WRITE_BYTES = 4096;
+    private static final double NS_PER_MS = 1e6;
+
+    /** Java takes it for a failure that there is none; real ones have other words. */
+    private static final String NO_ADDRESSES = "No network interfaces configured";
+
+    private LocalFacts() {}
+
+    static Clock clock() {
+        List<String> keepers = new ArrayList<>();
+        try {
+            for (int pid : ProcessTable.pids()) {
+                ProcessTable.find(pid)
+                        .map(RunningProcess::name)
+                        .filter(KEEPERS::contains)
+                        .ifPresent(keepers::add);
+            }
+            return new Clock(
+                    KernelClock.isSynchronised(), new TreeSet<>(keepers).stream().toList());
+        } catch (SystemCallException refused) {
+            // some containers may not ask; then it is the host's clock and the host's care
+            return new Clock(true, keepers);
+        } catch (IOException hidden) {
+            return new Clock(true, keepers);
+        }
+    }
+
+    static Kernel kernel(List<LocalAddress> addresses) {
+        Set<String> names = new TreeSet<>(GLOBAL_SETTINGS);
+        for (LocalAddress address : addresses) {
+            for (String setting : INTERFACE_SETTINGS) {
+                names.add("net.ipv4.conf." + address.interfaceName() + "." + setting);
+            }
+        }
+        Map<String, String> settings = new HashMap<>();
+        for (String name : names) {
+            try {
+                settings.put(name, KernelSetting.read(setting(name)));
+            } catch (IOException absent) {
+                // this kernel has it not
+            }
+        }
+        return new Kernel(settings);
+    }
+
+    /** Interfaces may have dots in their names, which sysctl(8) writes as slashes. */
+    private static Path setting(String name) {
+        String[] parts = name.split("\\.");
+        boolean ofInterface = name.startsWith("net.ipv4.conf.") && parts.length > 5;
+        if (!ofInterface) {
+            return SETTINGS.resolve(name.replace('.', '/'));
+        }
+        String device = String.join(".", Arrays.asList(parts).subList(3, parts.length - 1));
+        return SETTINGS.resolve("net/ipv4/conf").resolve(device).resolve(parts[parts.length - 1]);
+    }
+
+    static Memory memory() {
+        try {
+            Map<String, Long> sizes = new HashMap<>();
+            for (String line : Files.readAllLines(Path.of("/proc/meminfo"))) {
+                String[] words = line.split("\\s+");
+                if (words.length > 1 && words[1].matches("\\d{1,15}")) {
+                    sizes.put(words[0], Long.parseLong(words[1]) * KIB);
+                }
+            }
+            long size = sizes.getOrDefault("MemTotal:", 0L);
+            return new Memory(size, sizes.getOrDefault("MemAvailable:", size));
+        } catch (IOException hidden) {
+            return new Memory(0, 0);
+        }
+    }
+
+    static List<LocalAddress> addresses() throws SocketException {
+        List<LocalAddress> addresses = new ArrayList<>();
+        try (Stream<NetworkInterface> all = NetworkInterface.networkInterfaces()) {
+            for (NetworkInterface each : all.toList()) {
+                for (InterfaceAddress address : each.getInterfaceAddresses()) {
+                    addresses.add(
+                            new LocalAddress(
+                                    each.getName(),
+                                    IpAddress.ofBytes(address.getAddress().getAddress()),
+                                    address.getNetworkPrefixLength()));
+                }
+            }
+        } catch (SocketException failure) {
+            if (!NO_ADDRESSES.equals(failure.getMessage())) {
+                throw failure;
+            }
+        }
+        return addresses;
+    }
+
+    static Lookup lookup(String name) {
+        long startNs = System.nanoTime();
+        List<String> addresses = new ArrayList<>();
+        try {
+            for (InetAddress address : InetAddress.getAllByName(name)) {
+                addresses.add(IpAddress.ofBytes(address.getAddress()).toString());
+            }
+        } catch (UnknownHostException unknown) {
+            // without addresses
+        }
+        return new Lookup(name, addresses, (long) ((System.nanoTime() - startNs) / NS_PER_MS));
+    }
+
+    /**
+     * The disk of a folder, or of the nearest one above that is there.
+     *
+     * @param writes whether to try how long a write takes
+     */
+    static Disk disk(Path folder, boolean writes) throws IOException {
+        Path place = folder;
+        while (!Files.isDirectory(place) && place.getParent() != null) {
+            place = place.getParent();
+        }
+        FileStore store = Files.getFileStore(place);
+        boolean tried = writes && place.equals(folder) && Files.isWritable(folder);
+        return new Disk(
+                folder.toString(),
+                store.getTotalSpace(),
+                store.getUsableSpace(),
+                store.isReadOnly(),
+                tried ? writeMs(folder) : -1);
+    }
+
+    private static double writeMs(Path folder) throws IOException {
+        Path file = Files.createTempFile(folder, "doctor", ".tmp");
+        double[] times = new double[WRITES];
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            for (int i = 0; i < WRITES; i++) {
+                long startNs = System.nanoTime();
+                int _ = channel.write(ByteBuffer.allocate(WRITE_BYTES), (long) i * WRITE_BYTES);
+                channel.force(false);
+                times[i] = (System.nanoTime() - startNs) / NS_PER_MS;
+            }
+        } finally {
+            Files.delete(file);
+        }
+        Arrays.sort(times);
+        return times[WRITES / 2];
+    }
+
+    static Surroundings surroundings() {
+        Set<String> units = new TreeSet<>();
+        try (Stream<Path> wants = Files.list(UNITS)) {
+            for (Path folder : wants.filter(each -> each.toString().endsWith(".wants")).toList()) {
+                for (String name : RIVALS) {
+                    Path unit = folder.resolve(name + ".service");
+                    if (Files.isRegularFile(unit) && !isOurs(unit)) {
+                        units.add(name);
+                    }
+                }
+            }
+        } catch (IOException withoutSystemd) {
+            return new Surroundings(List.of(), protectionsOff());
+        }
+        return new Surroundings(List.copyOf(units), protectionsOff());
+    }
+
+    /** A unit of the distribution may start Aplomb, through a link of the old name. */
+    private static boolean isOurs(Path unit) throws IOException {
+        for (String line : Files.readAllLines(unit)) {
+            if (line.startsWith("ExecStart=")) {
+                String program = line.substring("ExecStart=".length()).split("\\s+")[0];
+                Path file = Path.of(program.replaceFirst("^[-@:+!]+", ""));
+                return Files.exists(file) && file.toRealPath().endsWith("aplomb");
+            }
+        }
+        return false;
+    }
+
+    private static List<String> protectionsOff() {
+        List<String> off = new ArrayList<>();
+        try {
+            if (Files.isReadable(SELINUX)
+                    && Files.readAllLines(SELINUX).stream()
+                            .anyMatch(line -> line.matches("SELINUX=(disabled|permissive)\\s*"))) {
+                off.add("SELinux");
+            }
+            Path unit = UNITS.resolve("firewalld.service");
+            if (Files.isSymbolicLink(unit)
+                    && Files.readSymbolicLink(unit).equals(Path.of("/dev/null"))) {
+                off.add("firewalld");
+            }
+        } catch (IOException hidden) {
+            return off;
+        }
+        return off;
+    }
+}

@@ -1,0 +1,141 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.ShellWords;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.cluster.pcs.ClusterOrder;
+import io.aplomb.cluster.pcs.Pcs;
+import io.aplomb.cluster.pcs.PcsAnswer;
+import io.aplomb.cluster.pcs.PcsRequest;
+import io.aplomb.cluster.pcs.RuntimeRequest;
+import io.aplomb.doctor.facts.ClusterFile;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What cluster a script of pcs commands would make, without making it. Agents that are not
+ * installed here are taken as they are named. Pure.
+ */
+final class PcsScript {
+    private static final String ERROR = "Error: ";
+    private static final String SUM = "Error: Errors have occurred";
+    private static final String FORCE = "--force";
+    private static final String DEPRECATION = "Deprecation Warning: ";
+
+    private final String file;
+    private final OffsetDateTime now;
+    private final List<Diagnostic> diagnostics = new ArrayList<>();
+    private final List<String> nodes = new ArrayList<>();
+    private Element base = empty();
+
+    private PcsScript(String file, OffsetDateTime now) {
+        this.file = file;
+        this.now = now;
+    }
+
+    static ClusterFile read(String file, String text, OffsetDateTime now) {
+        PcsScript script = new PcsScript(file, now);
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            script.line(i + 1, lines.get(i).strip());
+        }
+        return new ClusterFile(file, script.nodes, script.base, script.diagnostics);
+    }
+
+    private void line(int number, String line) {
+        List<String> words = new ArrayList<>(ShellWords.of(line));
+        boolean order = words.size() > 1 && List.of("pcs", "aplomb").contains(words.removeFirst());
+        if (!order) {
+            return;
+        }
+        switch (answer(words)) {
+            case PcsAnswer.Changed changed -> {
+                base = changed.cib();
+                tell(number, changed.warnings());
+            }
+            case PcsAnswer.Printed printed -> tell(number, printed.warnings());
+            case PcsAnswer.Refused refused -> tell(number, refused.errors());
+            case PcsAnswer.Delegated delegated -> {
+                tell(number, delegated.warnings());
+                take(delegated.request());
+            }
+        }
+    }
+
+    private PcsAnswer answer(List<String> words) {
+        PcsAnswer answer = run(words);
+        if (answer instanceof PcsAnswer.Refused refused
+                && refused.errors().stream().anyMatch(line -> line.contains(FORCE))) {
+            List<String> forced = new ArrayList<>(words);
+            forced.add(FORCE);
+            return run(forced);
+        }
+        return answer;
+    }
+
+    private PcsAnswer run(List<String> words) {
+        return Pcs.run(new PcsRequest(base, words, true, now, AgentCatalog.none()));
+    }
+
+    private void take(RuntimeRequest request) {
+        switch (request) {
+            case RuntimeRequest.OfCluster(ClusterOrder.Setup setup) ->
+                    setup.hosts().forEach(host -> join(host.name()));
+            case RuntimeRequest.ChangeAndWait change -> base = change.cib();
+            default -> {
+                // it is about a moment of the running cluster
+            }
+        }
+    }
+
+    private void join(String node) {
+        nodes.add(node);
+        Map<String, String> attributes = new LinkedHashMap<>();
+        attributes.put("id", Integer.toString(nodes.size()));
+        attributes.put("uname", node);
+        base =
+                base.withChanged(
+                        child -> child.is("configuration"),
+                        element("configuration", Map.of()),
+                        configuration ->
+                                configuration.withChanged(
+                                        child -> child.is("nodes"),
+                                        element("nodes", Map.of()),
+                                        all -> all.withChild(element("node", attributes))));
+    }
+
+    private void tell(int number, List<String> lines) {
+        SourcePosition place = new SourcePosition(file, number, 0);
+        for (String line : lines) {
+            if (line.startsWith(ERROR) && !line.startsWith(SUM)) {
+                diagnostics.add(Diagnostic.error(place, line.substring(ERROR.length())));
+            } else if (line.startsWith(DEPRECATION)) {
+                diagnostics.add(Diagnostic.warning(place, line.substring(DEPRECATION.length())));
+            }
+        }
+    }
+
+    private static Element empty() {
+        Element configuration = element("configuration", Map.of());
+        for (String part : List.of("crm_config", "nodes", "resources", "constraints")) {
+            configuration = configuration.withChild(element(part, Map.of()));
+        }
+        Map<String, String> version = new LinkedHashMap<>();
+        version.put("validate-with", "pacemaker-3.9");
+        version.put("epoch", "1");
+        version.put("num_updates", "0");
+        version.put("admin_epoch", "0");
+        return element("cib", version)
+                .withChild(configuration)
+                .withChild(element("status", Map.of()));
+    }
+
+    private static Element element(String name, Map<String, String> attributes) {
+        return Element.of(name, attributes);
+    }
+}

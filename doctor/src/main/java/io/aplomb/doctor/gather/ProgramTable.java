@@ -1,0 +1,167 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.linux.ProcessTable;
+import io.aplomb.linux.RunningProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Processes that have to do with availability, Aplomb's and others'. */
+final class ProgramTable {
+    private static final Path PROC = Path.of("/proc");
+    private static final Set<String> FOREIGN =
+            Set.of("haproxy", "keepalived", "corosync", "pacemakerd", "heartbeat");
+
+    /** The launcher names itself to the Java machine by it. */
+    private static final String MARK = "-Daplomb.program=";
+
+    private static final Pattern SERVICE =
+            Pattern.compile("(?m)/system\\.slice/(?:[^/\\n]+/)*([\\w@:.-]+\\.service)$");
+
+    private static final String UNLIMITED = "unlimited";
+    private static final long KIB = 1024;
+
+    private ProgramTable() {}
+
+    static List<Program> read() throws IOException {
+        List<Program> programs = new ArrayList<>();
+        for (int pid : ProcessTable.pids()) {
+            ProcessTable.find(pid).flatMap(ProgramTable::local).ifPresent(programs::add);
+        }
+        return programs;
+    }
+
+    /**
+     * A program of this machine; empty for all else.
+     *
+     * <p>Whether it is here is asked last: of a process that has ended meanwhile nothing is known,
+     * neither its network nor where its files are.
+     */
+    static Optional<Program> local(RunningProcess process) {
+        return program(process).filter(each -> isHere(each.pid()));
+    }
+
+    /**
+     * Who is in another network is on another machine: in a container, or in a lab. A file of the
+     * network tells them apart, which everybody may see; {@code ns/net} of others only root may.
+     */
+    private static boolean isHere(int pid) {
+        try {
+            return network(Integer.toString(pid)).equals(network("self"));
+        } catch (IOException ended) {
+            return false;
+        }
+    }
+
+    private static Object network(String process) throws IOException {
+        return Files.getAttribute(PROC.resolve(process).resolve("net/dev"), "unix:ino");
+    }
+
+    private static Optional<Program> program(RunningProcess process) {
+        List<String> words = process.commandLine();
+        int jar = words.indexOf("-jar");
+        boolean own = words.stream().anyMatch(word -> word.startsWith(MARK));
+        if (own && jar > 0 && jar + 2 < words.size()) {
+            List<String> rest = words.subList(jar + 2, words.size());
+            Part part =
+                    switch (rest.getFirst()) {
+                        case "proxy" -> Part.PROXY;
+                        case "vrrp" -> Part.VRRP;
+                        case "daemon" -> Part.DAEMON;
+                        default -> Part.OTHER;
+                    };
+            return Optional.of(program(process, part, files(process.pid(), part, rest)));
+        }
+        return FOREIGN.contains(process.name())
+                ? Optional.of(program(process, Part.FOREIGN, List.of()))
+                : Optional.empty();
+    }
+
+    private static Program program(RunningProcess process, Part part, List<String> files) {
+        int pid = process.pid();
+        String limits = text(pid, "limits");
+        return new Program(
+                pid,
+                process.name(),
+                part,
+                files,
+                limit(limits, "Max open files"),
+                limit(limits, "Max processes"),
+                swapped(text(pid, "status")),
+                unit(text(pid, "cgroup")));
+    }
+
+    /** The files behind {@code -f}, as the process finds them. */
+    private static List<String> files(int pid, Part part, List<String> words) {
+        Path directory = directory(pid);
+        List<String> files = new ArrayList<>();
+        for (int i = 1; i < words.size(); i++) {
+            String word = words.get(i);
+            if ((word.equals("-f") || word.equals("--use-file")) && i + 1 < words.size()) {
+                files.add(directory.resolve(words.get(++i)).toString());
+            } else if (part == Part.VRRP && word.startsWith("--use-file=")) {
+                files.add(directory.resolve(word.substring(word.indexOf('=') + 1)).toString());
+            } else if (part == Part.VRRP && word.startsWith("-f")) {
+                files.add(directory.resolve(word.substring(2)).toString());
+            } else if (part == Part.PROXY && word.equals("--")) {
+                words.subList(i + 1, words.size())
+                        .forEach(file -> files.add(directory.resolve(file).toString()));
+                break;
+            }
+        }
+        return part == Part.VRRP && files.isEmpty()
+                ? List.of(ConfigurationReader.KEEPALIVED.toString())
+                : files;
+    }
+
+    private static Path directory(int pid) {
+        try {
+            return Files.readSymbolicLink(PROC.resolve(pid + "/cwd"));
+        } catch (IOException hidden) {
+            return Path.of("/");
+        }
+    }
+
+    private static String text(int pid, String file) {
+        try {
+            return Files.readString(PROC.resolve(Integer.toString(pid)).resolve(file));
+        } catch (IOException hidden) {
+            return "";
+        }
+    }
+
+    /** The soft one of a line of {@code /proc/PID/limits}. */
+    static long limit(String limits, String name) {
+        return limits.lines()
+                .filter(line -> line.startsWith(name))
+                .map(line -> line.substring(name.length()).strip().split("\\s+")[0])
+                .filter(value -> !value.equals(UNLIMITED) && value.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    static long swapped(String status) {
+        return status.lines()
+                .filter(line -> line.startsWith("VmSwap:"))
+                .map(line -> line.replaceAll("\\D", ""))
+                .filter(value -> !value.isEmpty())
+                .mapToLong(value -> Long.parseLong(value) * KIB)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** The service whose control group a process is in. */
+    static String unit(String groups) {
+        Matcher service = SERVICE.matcher(groups);
+        return service.find() ? service.group(1) : "";
+    }
+}

@@ -1,0 +1,48 @@
+package io.aplomb.doctor.gather;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.cluster.cib.CibReader;
+import io.aplomb.cluster.cli.client.ClusterRun;
+import io.aplomb.cluster.model.Element;
+import io.aplomb.cluster.pcs.AgentCatalog;
+import io.aplomb.host.process.StateDirectory;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The cluster that runs on this machine. */
+public final class RunningCluster {
+    private RunningCluster() {}
+
+    /**
+     * Its information base; empty where none runs or answers.
+     *
+     * @param environment says which daemon
+     */
+    public static Optional<Element> base(Map<String, String> environment) {
+        if (!Files.exists(StateDirectory.of(environment).socket())) {
+            return Optional.empty();
+        }
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(text, true, StandardCharsets.UTF_8);
+        PrintStream nowhere =
+                new PrintStream(PrintStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        int code =
+                new ClusterRun(
+                                environment,
+                                InputStream.nullInputStream(),
+                                out,
+                                nowhere,
+                                AgentCatalog.none())
+                        .run("pcs", List.of("cluster", "cib"));
+        return code == 0
+                ? CibReader.read(
+                        text.toString(StandardCharsets.UTF_8), "cluster", new Diagnostics())
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,111 @@
+package io.aplomb.doctor.hostconfig;
+
+import io.aplomb.doctor.hostconfig.UndoFolder.Entry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts an operating system into a wanted state, and back. What is interrupted, by a loss of power
+ * too, is finished by doing it again, or taken back.
+ */
+final class SystemChanges {
+    private final Items items;
+    private final UndoFolder undo;
+
+    SystemChanges(Items items, UndoFolder undo) {
+        this.items = items;
+        this.undo = undo;
+    }
+
+    /**
+     * What became of taking back.
+     *
+     * @param changes that were made
+     * @param kept items that somebody has changed since; they stay as they are
+     * @param refused why others could not be taken back; that may be tried again
+     */
+    record Undone(List<Change> changes, List<Item> kept, List<String> refused) {}
+
+    /** What is to be done; empty where all is as wanted. */
+    List<Change> plan(Map<Item, @Nullable String> wanted) throws IOException {
+        List<Change> changes = new ArrayList<>();
+        for (Map.Entry<Item, @Nullable String> each : wanted.entrySet()) {
+            Change change = new Change(each.getKey(), items.read(each.getKey()), each.getValue());
+            if (!change.isNone()) {
+                changes.add(change);
+            }
+        }
+        return changes;
+    }
+
+    /**
+     * Does it. Where something is refused, all is taken back that was done.
+     *
+     * @param at the time, for people
+     * @throws IOException why not, for a person
+     */
+    void apply(List<Change> changes, String at) throws IOException {
+        Entry entry = undo.begin(changes, at);
+        try {
+            for (Change change : changes) {
+                items.write(change.item(), change.after());
+            }
+        } catch (IOException refused) {
+            restore(entry.changes(), refused);
+            undo.remove(entry);
+            throw refused;
+        }
+        undo.write(entry.finished());
+    }
+
+    private void restore(List<Change> changes, IOException refused) {
+        for (Change change : changes.reversed()) {
+            try {
+                if (!Objects.equals(items.read(change.item()), change.before())) {
+                    items.write(change.item(), change.before());
+                }
+            } catch (IOException further) {
+                refused.addSuppressed(further);
+            }
+        }
+    }
+
+    /** Takes the last application back; empty where there is none. */
+    Optional<Undone> undo() throws IOException {
+        Optional<Entry> last = undo.last();
+        if (last.isEmpty()) {
+            return Optional.empty();
+        }
+        Undone undone = new Undone(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        List<Change> left = new ArrayList<>();
+        for (Change change : last.get().changes().reversed()) {
+            try {
+                undo(change, undone);
+            } catch (IOException refusal) {
+                undone.refused().add(String.valueOf(refusal.getMessage()));
+                left.addFirst(change);
+            }
+        }
+        if (left.isEmpty()) {
+            undo.remove(last.get());
+        } else {
+            undo.write(last.get().with(left));
+        }
+        return Optional.of(undone);
+    }
+
+    private void undo(Change change, Undone undone) throws IOException {
+        @Nullable String now = items.read(change.item());
+        if (Objects.equals(now, change.after())) {
+            items.write(change.item(), change.before());
+            undone.changes().add(new Change(change.item(), now, change.before()));
+        } else if (!Objects.equals(now, change.before())) {
+            undone.kept().add(change.item());
+        }
+    }
+}

@@ -1,0 +1,183 @@
+package io.aplomb.doctor.hostconfig;
+
+import io.aplomb.doctor.Machines;
+import io.aplomb.host.text.Options;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code aplomb system diff|apply|undo [--on MACHINE]... [--all]}. */
+public final class SystemCommand {
+    /** The word that leads here. */
+    public static final String NAME = "system";
+
+    private static final String ON = "--on";
+    private static final String ALL = "--all";
+    private static final Pattern YES = Pattern.compile("(?i)y|yes|o|oui");
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+
+    private final HouseSystem system;
+    private final String self;
+    private final Machines others;
+    private final boolean french;
+    private final InputStream in;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /**
+     * Where it asks and prints.
+     *
+     * @param self this machine's name in the cluster
+     * @param french the language
+     * @param in where a person answers
+     */
+    public SystemCommand(
+            HouseSystem system,
+            String self,
+            Machines others,
+            boolean french,
+            InputStream in,
+            PrintStream out,
+            PrintStream err) {
+        this.system = system;
+        this.self = self;
+        this.others = others;
+        this.french = french;
+        this.in = in;
+        this.out = out;
+        this.err = err;
+    }
+
+    private enum Verb {
+        DIFF,
+        APPLY,
+        UNDO;
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** What the command line accepts. */
+    public static CommandSpec spec() {
+        CommandSpec command = CommandSpec.create().name(NAME);
+        command.usageMessage()
+                .description(
+                        "What availability needs of the operating system: kernel settings, limits,"
+                                + " names, openings in the firewall, users. 'diff' shows what is to be"
+                                + " changed, 'apply' does it, 'undo' takes the last application back.");
+        command.addPositional(
+                PositionalParamSpec.builder()
+                        .index("0")
+                        .arity("1")
+                        .type(Verb.class)
+                        .paramLabel("diff|apply|undo")
+                        .description("What to do.")
+                        .build());
+        command.addOption(
+                OptionSpec.builder(ON)
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .arity("1")
+                        .paramLabel("MACHINE")
+                        .description(
+                                "A machine of the cluster, instead of this one; may be repeated.")
+                        .build());
+        command.addOption(Options.flag(ALL, "All machines of the cluster."));
+        return command;
+    }
+
+    /** Does it; the exit code is 1 where a machine refuses or does not answer. */
+    public int run(ParseResult command) {
+        Verb verb = command.matchedPositionalValue(0, Verb.DIFF);
+        List<String> machines = new ArrayList<>(command.matchedOptionValue(ON, List.<String>of()));
+        if (command.hasMatchedOption(ALL)) {
+            machines.add(self);
+            try {
+                machines.addAll(others.names());
+            } catch (IOException silent) {
+                return failed("the other machines", silent);
+            }
+        }
+        if (machines.isEmpty()) {
+            machines.add(self);
+        }
+        int code = OK;
+        for (String machine : machines.stream().distinct().toList()) {
+            code = Math.max(code, run(verb, machine, machines.size() > 1));
+        }
+        return code;
+    }
+
+    /**
+     * Shows what {@code aplomb system apply} would change on this machine, and does it if the
+     * person agrees. All is said at the standard error: the standard output may be for a program.
+     *
+     * @param agreed whether he has done so already
+     * @return false where the machine refuses
+     */
+    public boolean offer(boolean agreed) {
+        try {
+            system.offer(diff -> agrees(diff, agreed));
+            return true;
+        } catch (IOException refused) {
+            return failed(self, refused) == OK;
+        }
+    }
+
+    private boolean agrees(String diff, boolean agreed) {
+        err.print(diff);
+        if (agreed) {
+            return true;
+        }
+        err.print(Saying.QUESTION.in(french));
+        err.flush();
+        try {
+            String answer =
+                    new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))
+                            .readLine();
+            if (answer != null && YES.matcher(answer.strip()).matches()) {
+                return true;
+            }
+        } catch (IOException nobody) {
+            // as good as a no
+        }
+        err.println(Saying.LEFT.in(french));
+        return false;
+    }
+
+    private int run(Verb verb, String machine, boolean named) {
+        List<String> question = HouseSystem.question(verb.word(), french);
+        try {
+            String answer =
+                    machine.equals(self)
+                            ? system.answer(question.subList(1, question.size()))
+                            : others.ask(machine, question);
+            if (named) {
+                out.println("# " + machine);
+            }
+            out.print(answer);
+            out.flush();
+            return OK;
+        } catch (IOException refused) {
+            return failed(machine, refused);
+        }
+    }
+
+    private int failed(String machine, IOException why) {
+        err.println("aplomb system: %s: %s".formatted(machine, why.getMessage()));
+        return FAILED;
+    }
+}

@@ -1,0 +1,129 @@
+package io.aplomb.doctor.hostconfig;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonParseException;
+import io.aplomb.host.security.SecretFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What was before each application, so that it can be taken back: a file for each, written before
+ * the first change. Of one that was interrupted the next one is a part.
+ */
+final class UndoFolder {
+    /** As many applications can be taken back; older ones are forgotten. */
+    private static final int KEPT = 20;
+
+    private static final String ENDING = ".json";
+    private static final Gson GSON =
+            new GsonBuilder().serializeNulls().disableHtmlEscaping().setPrettyPrinting().create();
+
+    private final Path folder;
+
+    UndoFolder(Path folder) {
+        this.folder = folder;
+    }
+
+    /**
+     * One application.
+     *
+     * @param done whether it came to its end
+     */
+    record Entry(int number, boolean done, String at, List<Change> changes) {
+        Entry {
+            changes = List.copyOf(changes);
+        }
+
+        Entry with(List<Change> others) {
+            return new Entry(number, done, at, others);
+        }
+
+        Entry finished() {
+            return new Entry(number, true, at, changes);
+        }
+    }
+
+    /** Notes what is about to be done. */
+    Entry begin(List<Change> changes, String at) throws IOException {
+        Optional<Entry> last = last();
+        Entry entry =
+                last.isPresent() && !last.get().done()
+                        ? new Entry(
+                                last.get().number(),
+                                false,
+                                at,
+                                joined(last.get().changes(), changes))
+                        : new Entry(last.map(Entry::number).orElse(0) + 1, false, at, changes);
+        write(entry);
+        for (int old = entry.number() - KEPT; old > 0 && Files.exists(file(old)); old--) {
+            SecretFile.delete(file(old));
+        }
+        return entry;
+    }
+
+    /** What was before the first one, and what is after the second one. */
+    private static List<Change> joined(List<Change> first, List<Change> second) {
+        Map<Item, Change> all = new LinkedHashMap<>();
+        first.forEach(change -> all.put(change.item(), change));
+        for (Change change : second) {
+            Change before = all.get(change.item());
+            all.put(
+                    change.item(),
+                    before == null
+                            ? change
+                            : new Change(change.item(), before.before(), change.after()));
+        }
+        return new ArrayList<>(all.values());
+    }
+
+    void write(Entry entry) throws IOException {
+        SecretFile.write(file(entry.number()), GSON.toJson(entry).getBytes(StandardCharsets.UTF_8));
+    }
+
+    void remove(Entry entry) throws IOException {
+        SecretFile.delete(file(entry.number()));
+    }
+
+    /** The last one that was not taken back. */
+    Optional<Entry> last() throws IOException {
+        if (!Files.isDirectory(folder)) {
+            return Optional.empty();
+        }
+        Optional<Path> newest;
+        try (Stream<Path> files = Files.list(folder)) {
+            newest =
+                    files.filter(file -> name(file).matches("\\d{1,9}\\" + ENDING))
+                            .max(Comparator.comparingInt(UndoFolder::number));
+        }
+        if (newest.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(GSON.fromJson(Files.readString(newest.get()), Entry.class));
+        } catch (JsonParseException damaged) {
+            throw new IOException(newest.get() + " is damaged: " + damaged.getMessage(), damaged);
+        }
+    }
+
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
+
+    private static int number(Path file) {
+        return Integer.parseInt(name(file).replace(ENDING, ""));
+    }
+
+    private Path file(int number) {
+        return folder.resolve(number + ENDING);
+    }
+}

@@ -1,0 +1,368 @@
+package io.aplomb.doctor.hostconfig;
+
+import io.aplomb.balancer.model.Bind;
+import io.aplomb.balancer.model.ProxyConfig;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.cluster.controller.Member;
+import io.aplomb.doctor.check.NetworkChecks;
+import io.aplomb.doctor.check.Openings;
+import io.aplomb.doctor.check.PacketPath;
+import io.aplomb.doctor.check.VirtualAddresses;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.Firewall;
+import io.aplomb.doctor.facts.Firewall.Chain;
+import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.LocalAddress;
+import io.aplomb.doctor.facts.MachineFacts;
+import io.aplomb.doctor.facts.Opening;
+import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.ProxyFile;
+import io.aplomb.doctor.facts.RouterFile;
+import io.aplomb.vip.model.VirtualServer;
+import io.aplomb.vip.model.VirtualServer.Forwarding;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the operating system of a machine is to be like, as far as availability needs it. Pure.
+ *
+ * <p>Whatever was put in force by this program before does not count as being there already: the
+ * same configurations want the same, however often they are asked.
+ */
+final class WantedSystem {
+    static final String KERNEL = "/etc/sysctl.d/60-aplomb.conf";
+    static final String HOSTS = "/etc/hosts";
+    static final String HOST_NAME_FILE = "/etc/hostname";
+    static final String HOST_NAME = "kernel.hostname";
+    static final String OPENINGS = "/etc/nftables.d/60-aplomb.nft";
+
+    /** For a proxy that somebody starts at a terminal. */
+    private static final String LOGIN_LIMITS = "/etc/security/limits.d/60-aplomb.conf";
+
+    /** What loads the rules at boot: of Debian and its like, of Red Hat and its like. */
+    static final List<String> RULES = List.of("/etc/nftables.conf", "/etc/sysconfig/nftables.conf");
+
+    /** Behind the comment of each rule that is this program's. */
+    static final String MARK = "aplomb ";
+
+    private static final String HEAD =
+            "# Written by 'aplomb system apply'; 'aplomb system undo' takes it back.\n";
+    private static final String INCLUDE = "include \"/etc/nftables.d/*.nft\"";
+
+    /** Above what services usually listen at. */
+    private static final String MANY_PORTS = "10240 65535";
+
+    private final MachineFacts facts;
+    private final Configurations configurations;
+    private final Wishes wishes;
+    private final Function<Item, @Nullable String> present;
+    private final Map<Item, @Nullable String> wanted = new LinkedHashMap<>();
+    private final List<String> byHand = new ArrayList<>();
+
+    /** Settings of the kernel, each with its reason. */
+    private final Map<String, Setting> settings = new TreeMap<>();
+
+    private record Setting(String value, String reason) {}
+
+    /**
+     * What is to be, and what a person must do himself.
+     *
+     * @param texts null for what is not to be there
+     * @param byHand commands for who looks after the packet filter instead
+     * @param missingAddresses by which the cluster knows this machine, and no interface has them
+     */
+    record Result(
+            Map<Item, @Nullable String> texts,
+            List<String> byHand,
+            List<String> missingAddresses) {}
+
+    private WantedSystem(
+            MachineFacts facts, Wishes wishes, Function<Item, @Nullable String> present) {
+        this.facts = facts;
+        this.configurations = facts.configurations();
+        this.wishes = wishes;
+        this.present = present;
+    }
+
+    /**
+     * Decides.
+     *
+     * @param present the text that an item has now; null where it is not there
+     */
+    static Result of(MachineFacts facts, Wishes wishes, Function<Item, @Nullable String> present) {
+        WantedSystem system = new WantedSystem(facts, wishes, present);
+        system.kernel();
+        system.limits();
+        system.hostName();
+        system.hosts();
+        system.firewall();
+        system.accounts();
+        return new Result(system.wanted, system.byHand, system.missingAddresses());
+    }
+
+    private String text(String file) {
+        String text = present.apply(Item.file(file));
+        return text == null ? "" : text;
+    }
+
+    private void kernel() {
+        addresses();
+        capacity();
+        routing();
+        // what this kernel has not it does not need; a wish is refused with a word about it
+        settings.keySet().removeIf(name -> present.apply(Item.setting(name)) == null);
+        wishes.settings()
+                .forEach((name, value) -> set(name, value.replaceAll("\\s+", " "), "wished"));
+        StringBuilder text = new StringBuilder(HEAD);
+        settings.forEach(
+                (name, setting) ->
+                        text.append(
+                                "# %s%n%s = %s%n".formatted(setting.reason, name, setting.value)));
+        wanted.put(Item.file(KERNEL), settings.isEmpty() ? null : text.toString());
+        settings.forEach((name, setting) -> wanted.put(Item.setting(name), setting.value + "\n"));
+    }
+
+    private void set(String name, String value, String reason) {
+        settings.put(name, new Setting(value, reason));
+    }
+
+    /** Where the kernel has something lower, or has the higher one from this program. */
+    private void raise(String name, long value, String reason) {
+        if (facts.kernel().number(name, value) < value || isOwn(name)) {
+            set(name, Long.toString(value), reason);
+        }
+    }
+
+    private boolean isOwn(String name) {
+        return text(KERNEL).lines().anyMatch(line -> line.startsWith(name + " = "));
+    }
+
+    private void addresses() {
+        Set<IpAddress> virtual = VirtualAddresses.of(configurations);
+        for (ProxyFile file : configurations.proxies()) {
+            if (file.config() == null) {
+                continue;
+            }
+            for (Bind bind : binds(file.config())) {
+                IpAddress address = NetworkChecks.wandering(bind, facts.addresses(), virtual);
+                if (address != null) {
+                    set(
+                            address.v6() ? NetworkChecks.NONLOCAL_V6 : NetworkChecks.NONLOCAL_V4,
+                            "1",
+                            "%s listens at %s, which another machine may have"
+                                    .formatted(bind.position(), address));
+                }
+            }
+        }
+    }
+
+    private static List<Bind> binds(ProxyConfig config) {
+        List<Bind> binds = new ArrayList<>();
+        config.proxies().stream()
+                .filter(proxy -> !proxy.disabled())
+                .map(proxy -> proxy.frontend())
+                .forEach(frontend -> binds.addAll(frontend == null ? List.of() : frontend.binds()));
+        return binds;
+    }
+
+    private void capacity() {
+        for (ProxyFile file : configurations.proxies()) {
+            ProxyConfig config = file.config();
+            long connections = config == null ? 0 : config.global().maxConn();
+            if (config == null || connections == 0) {
+                continue;
+            }
+            String reason = "%s allows %d connections".formatted(file.name(), connections);
+            raise(
+                    NetworkChecks.ACCEPT_QUEUE,
+                    Math.min(connections, NetworkChecks.USUAL_QUEUE),
+                    reason);
+            raise("fs.nr_open", NetworkChecks.neededFiles(config), reason);
+            long perServer = NetworkChecks.connectionsPerServer(config);
+            if (perServer > NetworkChecks.localPorts(facts.kernel())
+                    || isOwn(NetworkChecks.LOCAL_PORTS)) {
+                set(NetworkChecks.LOCAL_PORTS, MANY_PORTS, reason);
+                set("net.ipv4.tcp_tw_reuse", "1", reason);
+            }
+        }
+    }
+
+    private void routing() {
+        for (RouterFile file : configurations.routers()) {
+            boolean translates =
+                    file.config() != null
+                            && file.config().virtualServers().stream()
+                                    .map(VirtualServer::forwarding)
+                                    .anyMatch(Forwarding.NAT::equals);
+            if (translates) {
+                set("net.ipv4.ip_forward", "1", file.file() + " balances with NAT");
+            }
+        }
+        Kernel untouched = new Kernel(Map.of());
+        NetworkChecks.routing(facts.addresses(), untouched)
+                .forEach(
+                        found -> {
+                            String reason =
+                                    "%s is on lo for a direct route"
+                                            .formatted(found.values().get("address"));
+                            set("net.ipv4.conf.all.arp_ignore", "1", reason);
+                            set("net.ipv4.conf.all.arp_announce", "2", reason);
+                        });
+        facts.addresses().stream()
+                .map(LocalAddress::interfaceName)
+                .filter(NetworkChecks.TUNNEL::equals)
+                .findFirst()
+                .ifPresent(
+                        name -> {
+                            String reason = "a balancer sends through " + name;
+                            set("net.ipv4.conf.all.rp_filter", "0", reason);
+                            set("net.ipv4.conf." + name + ".rp_filter", "0", reason);
+                        });
+    }
+
+    /** For the process that runs, and for its next start. */
+    private void limits() {
+        for (Program program : facts.programs()) {
+            for (ProxyFile configuration : configurations.proxies()) {
+                ProxyConfig config = configuration.config();
+                if (config != null
+                        && config.global().maxConn() > 0
+                        && program.part() == Part.PROXY
+                        && configuration.files().equals(program.files())) {
+                    limit(program, NetworkChecks.neededFiles(config));
+                }
+            }
+        }
+    }
+
+    private void limit(Program program, long needed) {
+        boolean service = !program.unit().isEmpty();
+        String file =
+                service
+                        ? "/etc/systemd/system/%s.d/60-aplomb.conf".formatted(program.unit())
+                        : LOGIN_LIMITS;
+        if (program.openFiles() < needed || !text(file).isEmpty()) {
+            wanted.put(
+                    Item.file(file),
+                    HEAD
+                            + (service
+                                    ? "[Service]\nLimitNOFILE=" + needed + "\n"
+                                    : "root - nofile " + needed + "\n"));
+            wanted.put(Item.openFiles(program.pid()), needed + "\n");
+        }
+    }
+
+    /** Now and at the next start. */
+    private void hostName() {
+        for (Item item : List.of(Item.setting(HOST_NAME), Item.file(HOST_NAME_FILE))) {
+            String now = present.apply(item);
+            String name = wishes.hostName();
+            if (!name.isEmpty() && (now == null || !isName(now.strip(), name))) {
+                wanted.put(item, name + "\n");
+            }
+        }
+    }
+
+    /** Some machines have their domain in their name. */
+    private static boolean isName(String text, String name) {
+        return text.equals(name) || text.startsWith(name + ".");
+    }
+
+    private List<String> missingAddresses() {
+        Set<IpAddress> own =
+                facts.addresses().stream().map(LocalAddress::address).collect(Collectors.toSet());
+        return configurations.members().stream()
+                .filter(member -> member.name().equals(facts.card().machine()))
+                .flatMap(member -> member.addresses().stream())
+                .filter(
+                        each ->
+                                IpAddress.parse(each) != null
+                                        && !own.contains(IpAddress.parse(each)))
+                .toList();
+    }
+
+    /** On top, for the first line with a name counts, and installers write 127.0.1.1. */
+    private void hosts() {
+        String rest = MarkedBlock.without(text(HOSTS));
+        List<String> lines = new ArrayList<>();
+        for (Member member : configurations.members()) {
+            String address = member.addresses().getFirst().replaceFirst("%.*", "");
+            if (!address.equals(first(rest, member.name()))) {
+                lines.add(address + " " + member.name());
+            }
+        }
+        lines.addAll(wishes.hosts());
+        if (!rest.equals(text(HOSTS)) || !lines.isEmpty()) {
+            wanted.put(Item.file(HOSTS), MarkedBlock.first(rest, lines));
+        }
+    }
+
+    /** Where a name leads by a file of hosts; empty for nowhere. */
+    static String first(String hosts, String name) {
+        for (String line : hosts.lines().toList()) {
+            List<String> words = Arrays.asList(line.replaceFirst("#.*", "").strip().split("\\s+"));
+            if (words.subList(1, words.size()).contains(name)) {
+                return words.getFirst();
+            }
+        }
+        return "";
+    }
+
+    private void firewall() {
+        Firewall others = facts.firewall().without(rule -> rule.comment().startsWith(MARK));
+        List<Opening> openings =
+                new ArrayList<>(Openings.of(configurations, facts.card().machine()));
+        openings.addAll(wishes.openings());
+        Set<String> lines = new TreeSet<>();
+        for (Opening opening : openings) {
+            for (Chain chain : PacketPath.barriers(others, opening)) {
+                if (others.manager().equals("nftables")) {
+                    lines.add(OpeningLine.of(chain, opening).text());
+                } else {
+                    byHand.add(NetworkChecks.command(others, opening));
+                }
+            }
+        }
+        String text = String.join("\n", lines);
+        boolean none = lines.isEmpty();
+        wanted.put(Item.openings(), none ? null : text + "\n");
+        wanted.put(Item.file(OPENINGS), none ? null : HEAD + OpeningLine.script(lines));
+        for (String file : RULES) {
+            String rules = present.apply(Item.file(file));
+            if (rules != null) {
+                String rest = MarkedBlock.without(rules);
+                boolean included =
+                        rest.lines().anyMatch(line -> line.matches("\\s*include.*nftables\\.d/.*"));
+                wanted.put(
+                        Item.file(file),
+                        MarkedBlock.last(rest, none || included ? List.of() : List.of(INCLUDE)));
+            }
+        }
+    }
+
+    /** Who is named in a configuration, or wished, and is nobody here. */
+    private void accounts() {
+        Set<String> users = new TreeSet<>(wishes.users());
+        for (ProxyFile file : configurations.proxies()) {
+            if (file.config() != null && file.config().global().process().user() != null) {
+                users.add(file.config().global().process().user());
+            }
+        }
+        for (RouterFile file : configurations.routers()) {
+            if (file.config() != null && file.config().global().scriptUser() != null) {
+                users.add(file.config().global().scriptUser().user());
+            }
+        }
+        users.forEach(name -> wanted.put(Item.account(name), name + "\n"));
+    }
+}

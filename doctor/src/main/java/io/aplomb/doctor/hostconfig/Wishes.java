@@ -1,0 +1,137 @@
+package io.aplomb.doctor.hostconfig;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.doctor.facts.Opening;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a person wants of the operating system that no configuration says. A line each:
+ *
+ * <pre>
+ * hostname lb1
+ * sysctl vm.swappiness = 10
+ * open tcp 9100
+ * host 10.0.0.9 backup backup.example.org
+ * user checks
+ * </pre>
+ *
+ * @param hostName of the machine; empty for whatever it has
+ * @param hosts names by address, as lines of /etc/hosts
+ */
+record Wishes(
+        String hostName,
+        Map<String, String> settings,
+        List<Opening> openings,
+        List<String> hosts,
+        Set<String> users) {
+
+    static final Wishes NONE = new Wishes("", Map.of(), List.of(), List.of(), Set.of());
+
+    private static final Set<String> WORDS = Set.of("hostname", "sysctl", "open", "host", "user");
+    private static final Pattern SETTING = Pattern.compile("([\\w.*/-]+)\\s*=\\s*(\\S.*)");
+    private static final Pattern OPENING = Pattern.compile("(tcp|udp)\\s+([1-9]\\d{0,4})");
+    private static final Pattern HOST = Pattern.compile("(\\S+)((\\s+[\\w.-]+)+)");
+    private static final Pattern USER = Pattern.compile("[a-z_][a-z0-9_-]{0,31}");
+
+    /** As hostname(7) has it: labels between dots, 64 letters at most. */
+    private static final Pattern HOST_NAME =
+            Pattern.compile(
+                    "(?=.{1,64}$)[a-zA-Z0-9]+(-+[a-zA-Z0-9]+)*([.][a-zA-Z0-9]+(-+[a-zA-Z0-9]+)*)*");
+
+    private static final int HIGHEST_PORT = 65_535;
+
+    Wishes {
+        settings = Map.copyOf(settings);
+        openings = List.copyOf(openings);
+        hosts = List.copyOf(hosts);
+        users = Set.copyOf(users);
+    }
+
+    /** The same, with a name for the machine unless it has one by wish. */
+    Wishes withHostName(String usual) {
+        return hostName.isEmpty() ? new Wishes(usual, settings, openings, hosts, users) : this;
+    }
+
+    /** Reads them; what is wrong is in the diagnostics, each with its place. */
+    static Wishes read(String file, String text, Diagnostics diagnostics) {
+        String hostName = "";
+        Map<String, String> settings = new LinkedHashMap<>();
+        List<Opening> openings = new ArrayList<>();
+        List<String> hosts = new ArrayList<>();
+        Set<String> users = new LinkedHashSet<>();
+        List<String> lines = text.lines().toList();
+        for (int i = 0; i < lines.size(); i++) {
+            String line = lines.get(i).replaceFirst("#.*", "").strip();
+            if (line.isEmpty()) {
+                continue;
+            }
+            String[] parts = line.split("\\s+", 2);
+            String rest = parts.length > 1 ? parts[1] : "";
+            Matcher setting = SETTING.matcher(rest);
+            Matcher opening = OPENING.matcher(rest);
+            Matcher host = HOST.matcher(rest);
+            String expected = "";
+            switch (parts[0]) {
+                case "hostname" -> {
+                    if (HOST_NAME.matcher(rest).matches()) {
+                        hostName = rest;
+                    } else {
+                        expected = "hostname NAME, in letters, digits and hyphens";
+                    }
+                }
+                case "sysctl" -> {
+                    if (setting.matches()) {
+                        settings.put(setting.group(1).replace('/', '.'), setting.group(2));
+                    } else {
+                        expected = "sysctl NAME = VALUE";
+                    }
+                }
+                case "open" -> {
+                    if (opening.matches() && Integer.parseInt(opening.group(2)) <= HIGHEST_PORT) {
+                        int port = Integer.parseInt(opening.group(2));
+                        openings.add(new Opening(opening.group(1), port, file));
+                    } else {
+                        expected = "open tcp PORT, or open udp PORT";
+                    }
+                }
+                case "host" -> {
+                    if (host.matches() && IpAddress.parse(host.group(1)) != null) {
+                        hosts.add(host.group(1) + " " + host.group(2).strip());
+                    } else {
+                        expected = "host ADDRESS NAME...";
+                    }
+                }
+                case "user" -> {
+                    if (USER.matcher(rest).matches()) {
+                        users.add(rest);
+                    } else {
+                        expected = "user NAME, in small letters";
+                    }
+                }
+                default -> expected = Suggestions.advice(parts[0], WORDS);
+            }
+            if (!expected.isEmpty()) {
+                boolean known = WORDS.contains(parts[0]);
+                diagnostics.add(
+                        Diagnostic.error(
+                                        new SourcePosition(file, i + 1, 1),
+                                        known
+                                                ? "this is not understood: " + line
+                                                : "unknown word '" + parts[0] + "'")
+                                .suggesting(known ? "write: " + expected : expected));
+            }
+        }
+        return new Wishes(hostName, settings, openings, hosts, users);
+    }
+}

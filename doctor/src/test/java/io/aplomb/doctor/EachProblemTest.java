@@ -1,0 +1,74 @@
+package io.aplomb.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.Problem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** For each problem there is a machine that has it, and one that has not. */
+final class EachProblemTest {
+    @TempDir private Path folder;
+
+    /**
+     * Two machines that differ in one thing.
+     *
+     * @param sick what is found where it is wrong
+     * @param well what is found where it is right
+     */
+    record Case(List<Found> sick, List<Found> well) {}
+
+    private Map<Problem, Case> cases() {
+        return new ProblemCases(folder).all();
+    }
+
+    @Test
+    void everyProblem_hasACase() {
+        assertThat(cases().keySet()).containsExactlyInAnyOrder(Problem.values());
+    }
+
+    @Test
+    void everyProblem_isInBothPages() throws IOException {
+        for (String page : List.of("doctor.md", "fr/doctor.md")) {
+            String text = Files.readString(Path.of("../docs").resolve(page));
+            for (Problem problem : Problem.values()) {
+                if (problem != Problem.HEALTHY) {
+                    assertThat(text).as(page).contains("- `" + problem.id() + "` (");
+                }
+            }
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> problem_isFoundWhereItIsAndNowhereElse() {
+        return cases().entrySet().stream()
+                .map(
+                        each ->
+                                dynamicTest(
+                                        each.getKey().id(),
+                                        () -> check(each.getKey(), each.getValue())));
+    }
+
+    private static void check(Problem problem, Case both) {
+        assertThat(both.sick()).extracting(Found::problem).contains(problem);
+        assertThat(both.well()).extracting(Found::problem).doesNotContain(problem);
+        for (boolean french : List.of(false, true)) {
+            DoctorWords words = new DoctorWords(french);
+            for (Found found : both.sick()) {
+                Finding finding = words.finding("lb1", found);
+                assertThat(finding.title()).isNotBlank().doesNotContain("{");
+                assertThat(finding.id()).isEqualTo(found.problem().id());
+            }
+        }
+    }
+}

@@ -1,0 +1,452 @@
+package io.aplomb.doctor;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.doctor.EachProblemTest.Case;
+import io.aplomb.doctor.check.AdvertChecks;
+import io.aplomb.doctor.check.CertificateChecks;
+import io.aplomb.doctor.check.ClusterChecks;
+import io.aplomb.doctor.check.ConfigurationChecks;
+import io.aplomb.doctor.check.Found;
+import io.aplomb.doctor.check.MachineChecks;
+import io.aplomb.doctor.check.NetworkChecks;
+import io.aplomb.doctor.check.PlatformChecks;
+import io.aplomb.doctor.check.Problem;
+import io.aplomb.doctor.check.WeightChecks;
+import io.aplomb.doctor.facts.Card;
+import io.aplomb.doctor.facts.CertificateFile;
+import io.aplomb.doctor.facts.Clock;
+import io.aplomb.doctor.facts.Configurations;
+import io.aplomb.doctor.facts.Disk;
+import io.aplomb.doctor.facts.Firewall;
+import io.aplomb.doctor.facts.Firewall.Chain;
+import io.aplomb.doctor.facts.Firewall.Verdict;
+import io.aplomb.doctor.facts.HeardAdvert;
+import io.aplomb.doctor.facts.Kernel;
+import io.aplomb.doctor.facts.Listener;
+import io.aplomb.doctor.facts.LocalAddress;
+import io.aplomb.doctor.facts.Lookup;
+import io.aplomb.doctor.facts.Memory;
+import io.aplomb.doctor.facts.Opening;
+import io.aplomb.doctor.facts.Program;
+import io.aplomb.doctor.facts.Program.Part;
+import io.aplomb.doctor.facts.Surroundings;
+import io.aplomb.doctor.gather.ConfigurationReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** Machines that have a problem, and their neighbours that have not. */
+final class ProblemCases {
+    private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
+    private static final long NOW_MS = NOW.toInstant().toEpochMilli();
+    private static final long DAY_MS = 86_400_000;
+    private static final long GIB = 1L << 30;
+    private static final long MIB = 1L << 20;
+
+    private static final String PROXY =
+            """
+            global
+                maxconn 40000
+            defaults
+                mode http
+                timeout client 10s
+                timeout connect 1s
+                timeout server 10s
+            frontend www
+                bind 10.0.0.100:80
+                default_backend web
+            backend web
+                server a 10.0.0.1:80 check maxconn 500
+                server b 10.0.0.2:80 check maxconn 500
+            """;
+
+    private static final String ROUTER =
+            """
+            vrrp_script alive {
+                script "/usr/bin/curl -sf http://127.0.0.1/"
+                weight -20
+            }
+            vrrp_instance VI_1 {
+                state MASTER
+                interface eth0
+                virtual_router_id 51
+                priority 110
+                virtual_ipaddress {
+                    10.0.0.100/24
+                }
+                track_script {
+                    alive
+                }
+            }
+            """;
+
+    private static final String CLUSTER =
+            """
+            pcs cluster setup shop a b c
+            pcs stonith create power fence_xvm
+            pcs resource create address ocf:heartbeat:IPaddr2 ip=10.0.0.100 op monitor interval=10s
+            """;
+
+    private final Path folder;
+    private final Map<Problem, Case> cases = new EnumMap<>(Problem.class);
+    private int files;
+
+    ProblemCases(Path folder) {
+        this.folder = folder;
+    }
+
+    Map<Problem, Case> all() {
+        machine();
+        programs();
+        kernel();
+        ports();
+        names();
+        certificates();
+        proxies();
+        routers();
+        clusters();
+        platform();
+        add(Problem.HEALTHY, List.of(Found.of(Problem.HEALTHY)), List.of());
+        return cases;
+    }
+
+    private void add(Problem problem, List<Found> sick, List<Found> well) {
+        Case former = cases.put(problem, new Case(sick, well));
+        if (former != null) {
+            throw new IllegalStateException("two cases for " + problem);
+        }
+    }
+
+    private Configurations read(String... texts) {
+        try {
+            List<Path> paths = new ArrayList<>();
+            for (String text : texts) {
+                paths.add(Files.writeString(folder.resolve("file" + files++), text));
+            }
+            return ConfigurationReader.ofMachine("lb1", false).read(paths, NOW);
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        } catch (ConfigurationReader.UnknownFileException unknown) {
+            throw new IllegalArgumentException(unknown);
+        }
+    }
+
+    private static IpAddress ip(String address) {
+        return Objects.requireNonNull(IpAddress.parse(address));
+    }
+
+    private void machine() {
+        add(
+                Problem.CLOCK_UNSYNCHRONISED,
+                MachineChecks.clock(new Clock(false, List.of())),
+                MachineChecks.clock(new Clock(true, List.of("chronyd"))));
+        add(
+                Problem.MEMORY_LOW,
+                MachineChecks.memory(new Memory(4 * GIB, 100 * MIB), List.of()),
+                MachineChecks.memory(new Memory(4 * GIB, GIB), List.of()));
+        add(
+                Problem.DISK_FULL,
+                disk(100 * GIB, 10 * MIB, false, 1),
+                disk(100 * GIB, 10 * GIB, false, 1));
+        add(
+                Problem.DISK_LOW,
+                disk(100 * GIB, 900 * MIB, false, 1),
+                // a small one that is half empty
+                disk(GIB, 500 * MIB, false, 1));
+        add(Problem.DISK_READ_ONLY, disk(GIB, GIB, true, -1), disk(GIB, GIB, false, -1));
+        add(Problem.DISK_SLOW, disk(GIB, GIB, false, 80), disk(GIB, GIB, false, 5));
+        add(
+                Problem.PROTECTION_OFF,
+                MachineChecks.surroundings(
+                        new Surroundings(List.of(), List.of("SELinux")), List.of()),
+                MachineChecks.surroundings(new Surroundings(List.of(), List.of()), List.of()));
+    }
+
+    private static List<Found> disk(long size, long free, boolean readOnly, double writeMs) {
+        return MachineChecks.disks(List.of(new Disk("/var/lib", size, free, readOnly, writeMs)));
+    }
+
+    private static Program program(Part part, String name) {
+        return new Program(7, name, part, List.of(), 1 << 20, 1 << 20, 0, "");
+    }
+
+    private void programs() {
+        Program vrrp = program(Part.VRRP, "keepalived");
+        add(
+                Problem.PROCESS_LIMIT,
+                MachineChecks.processes(
+                        List.of(new Program(7, "a", Part.DAEMON, List.of(), 9, 100, 0, ""))),
+                MachineChecks.processes(List.of(vrrp)));
+        add(
+                Problem.SWAPPED,
+                MachineChecks.memory(
+                        new Memory(GIB, GIB),
+                        List.of(new Program(7, "a", Part.DAEMON, List.of(), 9, 9, 99 * MIB, ""))),
+                MachineChecks.memory(new Memory(GIB, GIB), List.of(vrrp)));
+        Surroundings quiet = new Surroundings(List.of(), List.of());
+        add(
+                Problem.RIVAL_RUNS,
+                MachineChecks.surroundings(
+                        quiet, List.of(vrrp, program(Part.FOREIGN, "keepalived"))),
+                // each does something else
+                MachineChecks.surroundings(
+                        quiet, List.of(vrrp, program(Part.FOREIGN, "corosync"))));
+        Surroundings booting = new Surroundings(List.of("keepalived"), List.of());
+        add(
+                Problem.RIVAL_STARTS,
+                MachineChecks.surroundings(booting, List.of(vrrp)),
+                MachineChecks.surroundings(booting, List.of(program(Part.PROXY, "haproxy"))));
+    }
+
+    private void kernel() {
+        Configurations proxy = read(PROXY);
+        List<LocalAddress> local = List.of(new LocalAddress("eth0", ip("10.0.0.7"), 24));
+        Kernel strict = new Kernel(Map.of(NetworkChecks.NONLOCAL_V4, "0"));
+        add(
+                Problem.NONLOCAL_BIND,
+                NetworkChecks.addresses(proxy, local, strict),
+                NetworkChecks.addresses(
+                        proxy, List.of(new LocalAddress("eth0", ip("10.0.0.100"), 24)), strict));
+        List<LocalAddress> hidden =
+                List.of(
+                        new LocalAddress("lo", ip("10.0.0.100"), 32),
+                        new LocalAddress("eth0", ip("10.0.0.7"), 24));
+        add(
+                Problem.ARP_ANSWERS,
+                NetworkChecks.routing(hidden, new Kernel(Map.of())),
+                NetworkChecks.routing(
+                        hidden, new Kernel(Map.of("net.ipv4.conf.all.arp_ignore", "1"))));
+        List<LocalAddress> tunnel = List.of(new LocalAddress("tunl0", ip("10.0.0.100"), 32));
+        add(
+                Problem.REVERSE_PATH,
+                NetworkChecks.routing(
+                        tunnel, new Kernel(Map.of("net.ipv4.conf.all.rp_filter", "1"))),
+                NetworkChecks.routing(
+                        tunnel, new Kernel(Map.of("net.ipv4.conf.all.rp_filter", "2"))));
+        add(
+                Problem.ACCEPT_QUEUE,
+                capacity(proxy, List.of(), Map.of(NetworkChecks.ACCEPT_QUEUE, "128")),
+                capacity(proxy, List.of(), Map.of(NetworkChecks.ACCEPT_QUEUE, "4096")));
+        add(
+                Problem.LOCAL_PORTS,
+                capacity(read(PROXY.replace(" maxconn 500", "")), List.of(), Map.of()),
+                capacity(proxy, List.of(), Map.of()));
+        add(
+                Problem.OPEN_FILES,
+                capacity(proxy, List.of(serving(proxy, 20_000)), Map.of()),
+                capacity(proxy, List.of(serving(proxy, 524_288)), Map.of()));
+    }
+
+    private static List<Found> capacity(
+            Configurations proxy, List<Program> programs, Map<String, String> settings) {
+        return NetworkChecks.capacity(proxy.proxies(), programs, new Kernel(settings));
+    }
+
+    private static Program serving(Configurations proxy, long openFiles) {
+        List<String> names = proxy.proxies().getFirst().files();
+        return new Program(7, "haproxy", Part.PROXY, names, openFiles, 1 << 20, 0, "");
+    }
+
+    private void ports() {
+        Configurations proxy = read(PROXY);
+        List<Listener> listeners = List.of(new Listener(null, 80, 7, "nginx"));
+        add(
+                Problem.PORT_TAKEN,
+                NetworkChecks.ports(proxy.proxies(), listeners, List.of()),
+                NetworkChecks.ports(proxy.proxies(), listeners, List.of(serving(proxy, 1 << 20))));
+        add(
+                Problem.PORT_TWICE,
+                NetworkChecks.ports(read(PROXY, PROXY).proxies(), List.of(), List.of()),
+                NetworkChecks.ports(
+                        read(PROXY, PROXY.replace(":80\n", ":81\n")).proxies(),
+                        List.of(),
+                        List.of()));
+        Opening clients = new Opening("tcp", 80, "clients");
+        add(
+                Problem.FIREWALL_CLOSED,
+                NetworkChecks.firewall(filter(Verdict.DROP), List.of(clients)),
+                NetworkChecks.firewall(filter(Verdict.ACCEPT), List.of(clients)));
+    }
+
+    private static Firewall filter(Verdict policy) {
+        return new Firewall(
+                "nftables", List.of(new Chain("inet filter", "input", true, policy, List.of())));
+    }
+
+    private void names() {
+        add(
+                Problem.OWN_NAME_LOOPBACK,
+                lookup(new Lookup("lb1", List.of("127.0.1.1"), 0)),
+                lookup(new Lookup("lb1", List.of("10.0.0.1"), 0)));
+        add(
+                Problem.NAME_UNKNOWN,
+                lookup(new Lookup("db", List.of(), 0)),
+                lookup(new Lookup("db", List.of("10.0.0.9"), 0)));
+        add(
+                Problem.RESOLVER_SLOW,
+                lookup(new Lookup("db", List.of("10.0.0.9"), 5_000)),
+                lookup(new Lookup("db", List.of("10.0.0.9"), 50)));
+    }
+
+    private static List<Found> lookup(Lookup lookup) {
+        return NetworkChecks.names("lb1", List.of(lookup), true);
+    }
+
+    private static List<Found> certificate(
+            String trouble, long days, boolean named, boolean chain, boolean key, boolean reads) {
+        return CertificateChecks.of(
+                List.of(
+                        new CertificateFile(
+                                "/etc/site.pem",
+                                trouble,
+                                NOW_MS + days * DAY_MS,
+                                named ? List.of("www.example.org") : List.of(),
+                                chain,
+                                key,
+                                "haproxy",
+                                reads)),
+                NOW_MS);
+    }
+
+    private void certificates() {
+        List<Found> well = certificate("", 60, true, true, true, true);
+        add(
+                Problem.CERTIFICATE_UNUSABLE,
+                certificate("no certificate in it", 60, true, true, true, true),
+                well);
+        add(Problem.CERTIFICATE_EXPIRED, certificate("", -2, true, true, true, true), well);
+        add(Problem.CERTIFICATE_EXPIRES, certificate("", 5, true, true, true, true), well);
+        add(Problem.CERTIFICATE_NAMES, certificate("", 60, false, true, true, true), well);
+        add(Problem.CERTIFICATE_CHAIN, certificate("", 60, true, false, true, true), well);
+        add(Problem.CERTIFICATE_KEY, certificate("", 60, true, true, false, true), well);
+        add(Problem.CERTIFICATE_UNREADABLE, certificate("", 60, true, true, true, false), well);
+    }
+
+    private List<Found> proxy(String text) {
+        return ConfigurationChecks.proxy(read(text).proxies().getFirst());
+    }
+
+    private void proxies() {
+        List<Found> well = proxy(PROXY);
+        add(Problem.CONFIGURATION, proxy(PROXY.replace("mode http", "mode htp")), well);
+        add(Problem.NO_CHECKS, proxy(PROXY.replace("b 10.0.0.2:80 check", "b 10.0.0.2:80")), well);
+        add(Problem.ONE_SERVER, proxy(PROXY.replaceAll(" *server b.*\n", "")), well);
+        add(
+                Problem.UNVERIFIED_SERVER,
+                proxy(PROXY.replace("check maxconn", "check ssl verify none maxconn")),
+                well);
+    }
+
+    private void routers() {
+        String shallow = ROUTER.replace("/usr/bin/curl -sf http://127.0.0.1/", "pidof haproxy");
+        String backup = ROUTER.replace("priority 110", "priority 100").replace("MASTER", "BACKUP");
+        add(
+                Problem.SHALLOW_SCRIPT,
+                ConfigurationChecks.routers(read(shallow).routers().getFirst()),
+                ConfigurationChecks.routers(read(ROUTER).routers().getFirst()));
+        add(
+                Problem.VRRP_PASSWORD,
+                ConfigurationChecks.routers(
+                        read(ROUTER.replace(
+                                        "priority 110",
+                                        "priority 110\nauthentication {\nauth_type PASS\n"
+                                                + "auth_pass secret\n}"))
+                                .routers()
+                                .getFirst()),
+                ConfigurationChecks.routers(read(ROUTER).routers().getFirst()));
+        // with a failure 108 is still more than 100
+        add(
+                Problem.WEIGHTS,
+                WeightChecks.of(
+                        read(ROUTER.replace("weight -20", "weight -2"), backup).routers(),
+                        List.of(),
+                        false),
+                WeightChecks.of(read(ROUTER, backup).routers(), List.of(), false));
+        add(
+                Problem.ROUTER_CLASH,
+                heard(List.of("10.0.0.200"), "other addresses"),
+                heard(List.of("10.0.0.100"), ""));
+        add(
+                Problem.ADVERTS_REFUSED,
+                heard(List.of("10.0.0.100"), "wrong password"),
+                heard(List.of("10.0.0.100"), ""));
+    }
+
+    private List<Found> heard(List<String> addresses, String trouble) {
+        return AdvertChecks.of(
+                read(ROUTER).routers(),
+                List.of(new HeardAdvert("eth0", "10.0.0.2", 51, 100, addresses, trouble)));
+    }
+
+    private List<Found> cluster(String script) {
+        return ClusterChecks.of(read(script).clusters().getFirst(), NOW);
+    }
+
+    private void clusters() {
+        List<Found> well = cluster(CLUSTER);
+        String unfenced =
+                CLUSTER.replaceAll("pcs stonith.*", "pcs property set stonith-enabled=false");
+        String pair = unfenced.replace("a b c", "a b");
+        add(Problem.FENCING_OFF, cluster(unfenced), well);
+        add(Problem.FENCING_WITHOUT_DEVICE, cluster(CLUSTER.replaceAll("pcs stonith.*", "")), well);
+        add(Problem.TWO_NODES, cluster(pair), cluster(unfenced));
+        add(
+                Problem.SPLIT_BRAIN,
+                cluster(pair + "pcs property set no-quorum-policy=ignore\n"),
+                cluster(pair));
+        add(Problem.TWO_NODES_FENCED, cluster(CLUSTER.replace("a b c", "a b")), well);
+        add(
+                Problem.UNWATCHED_RESOURCE,
+                cluster(CLUSTER.replace("interval=10s", "interval=0s")),
+                well);
+        add(
+                Problem.MOVE_LEFT,
+                cluster(CLUSTER + "pcs resource move-with-constraint address b\n"),
+                well);
+    }
+
+    private static Card card(String zone, String version, long atMs, String address) {
+        return new Card(
+                "lb2", version, atMs, 3_000, zone, List.of(new Lookup("db", List.of(address), 0)));
+    }
+
+    private void platform() {
+        Card here = card("UTC", "1.0", NOW_MS, "10.0.0.9");
+        List<Found> well = PlatformChecks.compare(here, here, NOW_MS - 4_000, NOW_MS + 2_000);
+        add(
+                Problem.CLOCK_DIFFERS,
+                PlatformChecks.compare(
+                        here, card("UTC", "1.0", NOW_MS, "10.0.0.9"), NOW_MS, NOW_MS + 5_000),
+                well);
+        add(
+                Problem.TIME_ZONE_DIFFERS,
+                PlatformChecks.compare(
+                        here,
+                        card("Europe/Paris", "1.0", NOW_MS, "10.0.0.9"),
+                        NOW_MS - 3_000,
+                        NOW_MS),
+                well);
+        add(
+                Problem.VERSION_DIFFERS,
+                PlatformChecks.compare(
+                        here, card("UTC", "1.1", NOW_MS, "10.0.0.9"), NOW_MS - 3_000, NOW_MS),
+                well);
+        add(
+                Problem.NAMES_DIFFER,
+                PlatformChecks.compare(
+                        here, card("UTC", "1.0", NOW_MS, "10.0.0.8"), NOW_MS - 3_000, NOW_MS),
+                well);
+        add(Problem.MACHINE_BUSY, List.of(Found.of(Problem.MACHINE_BUSY)), well);
+        add(
+                Problem.MACHINE_SILENT,
+                List.of(Found.of(Problem.MACHINE_SILENT, "reason", "connection refused")),
+                well);
+    }
+}

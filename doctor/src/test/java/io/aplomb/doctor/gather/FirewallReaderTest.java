@@ -1,0 +1,129 @@
+package io.aplomb.doctor.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.doctor.check.PacketPath;
+import io.aplomb.doctor.facts.Firewall;
+import io.aplomb.doctor.facts.Opening;
+import org.junit.jupiter.api.Test;
+
+/** Rules as nft 1.0.6 prints them, and which packets they keep out. */
+final class FirewallReaderTest {
+    private static final String HEAD =
+            """
+            {"nftables":[{"metainfo":{"version":"1.0.6","json_schema_version":1}},
+            {"table":{"family":"inet","name":"filter","handle":1}},
+            {"chain":{"family":"inet","table":"filter","name":"input","handle":1,"type":"filter",
+              "hook":"input","prio":0,"policy":"drop"}},
+            {"chain":{"family":"inet","table":"filter","name":"public","handle":2}}
+            """;
+
+    private static Firewall firewall(String... expressions) {
+        StringBuilder rules = new StringBuilder(HEAD);
+        for (String each : expressions) {
+            rules.append(
+                    """
+                    ,{"rule":{"family":"inet","table":"filter","chain":"input","handle":7,
+                      "comment":"aplomb tcp 80","expr":[%s]}}
+                    """
+                            .formatted(each));
+        }
+        return new Firewall("nftables", FirewallReader.read(rules.append("]}").toString()));
+    }
+
+    private static boolean isClosed(Firewall firewall, String protocol, int port) {
+        return !PacketPath.barriers(firewall, new Opening(protocol, port, "somebody")).isEmpty();
+    }
+
+    @Test
+    void policyDrop_keepsOutWhatNoRuleAccepts() {
+        Firewall firewall =
+                firewall(
+                        """
+                        {"match":{"op":"==","left":{"payload":{"protocol":"tcp","field":"dport"}},
+                          "right":{"set":[22,{"range":[80,90]}]}}},{"accept":null}
+                        """);
+        assertThat(isClosed(firewall, "tcp", 22)).isFalse();
+        assertThat(isClosed(firewall, "tcp", 85)).isFalse();
+        assertThat(isClosed(firewall, "tcp", 91)).isTrue();
+        assertThat(isClosed(firewall, "udp", 85)).isTrue();
+        assertThat(isClosed(firewall, "vrrp", 0)).isTrue();
+    }
+
+    @Test
+    void ruleForProtocol_opensItAlone() {
+        Firewall firewall =
+                firewall(
+                        """
+                        {"match":{"op":"==","left":{"meta":{"key":"l4proto"}},"right":112}},
+                        {"counter":{"packets":0,"bytes":0}},{"accept":null}
+                        """);
+        assertThat(isClosed(firewall, "vrrp", 0)).isFalse();
+        assertThat(isClosed(firewall, "tcp", 80)).isTrue();
+    }
+
+    @Test
+    void ruleForEstablishedOrLoopback_opensNothingForOthers() {
+        Firewall firewall =
+                firewall(
+                        """
+                        {"match":{"op":"in","left":{"ct":{"key":"state"}},
+                          "right":["established","related"]}},{"accept":null}
+                        """,
+                        """
+                        {"match":{"op":"==","left":{"meta":{"key":"iifname"}},"right":"lo"}},
+                        {"accept":null}
+                        """,
+                        """
+                        {"vmap":{"key":{"ct":{"key":"state"}},"data":{"set":[
+                          ["established",{"accept":null}],["invalid",{"drop":null}]]}}}
+                        """);
+        assertThat(isClosed(firewall, "tcp", 80)).isTrue();
+    }
+
+    @Test
+    void ruleForSomeSenders_isNotCalledClosed() {
+        Firewall firewall =
+                firewall(
+                        """
+                        {"match":{"op":"==","left":{"payload":{"protocol":"ip","field":"saddr"}},
+                          "right":{"prefix":{"addr":"10.0.0.0","len":8}}}},{"accept":null}
+                        """);
+        assertThat(isClosed(firewall, "tcp", 80)).isFalse();
+    }
+
+    @Test
+    void jump_isFollowed() {
+        String jump =
+                """
+                {"match":{"op":"==","left":{"meta":{"key":"iifname"}},"right":"eth0"}},
+                {"jump":{"target":"public"}}
+                """;
+        assertThat(isClosed(firewall(jump), "tcp", 80)).isTrue();
+        String text =
+                HEAD
+                        + """
+                        ,{"rule":{"family":"inet","table":"filter","chain":"input","handle":8,"expr":[%s]}}
+                        ,{"rule":{"family":"inet","table":"filter","chain":"public","handle":9,"expr":[
+                          {"match":{"op":"==","left":{"payload":{"protocol":"tcp","field":"dport"}},
+                            "right":80}},{"accept":null}]}}]}
+                        """
+                                .formatted(jump);
+        Firewall open = new Firewall("nftables", FirewallReader.read(text));
+        assertThat(isClosed(open, "tcp", 80)).isFalse();
+        assertThat(isClosed(open, "tcp", 81)).isTrue();
+    }
+
+    @Test
+    void rules_areKnownByHandleAndComment() {
+        Firewall.Rule rule = firewall("{\"accept\":null}").chains().getFirst().rules().getFirst();
+        assertThat(rule.handle()).isEqualTo(7);
+        assertThat(rule.comment()).isEqualTo("aplomb tcp 80");
+    }
+
+    @Test
+    void somethingElse_isNoFirewall() {
+        assertThat(FirewallReader.read("Operation not permitted")).isEmpty();
+        assertThat(FirewallReader.read("[]")).isEmpty();
+    }
+}

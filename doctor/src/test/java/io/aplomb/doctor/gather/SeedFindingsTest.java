@@ -1,0 +1,115 @@
+package io.aplomb.doctor.gather;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.haproxy.compile.FileResolver;
+import io.aplomb.base.Bytes;
+import io.aplomb.doctor.check.Examination;
+import io.aplomb.doctor.check.Found;
+import io.aplomb.vip.keepalived.KeepalivedFiles;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/**
+ * What beginners copy from courses: each platform's files together give exactly the findings that
+ * {@code seeds/expected.txt} lists.
+ */
+final class SeedFindingsTest {
+    private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-12-19T01:00:00Z");
+
+    /** Files that belong to one platform. */
+    private static final List<List<String>> PLATFORMS =
+            List.of(
+                    List.of("chapitre59.haproxy.cfg"),
+                    List.of("chapitre59.pcs.sh"),
+                    List.of("module16.haproxy.cfg"),
+                    List.of("module16-acl.haproxy.cfg"),
+                    List.of("module16-master.keepalived.conf", "module16-backup.keepalived.conf"),
+                    List.of("module16.pcs.sh"),
+                    List.of("these-corosync.haproxy.cfg"),
+                    List.of("these-keepalived.haproxy.cfg"),
+                    List.of("these-master.keepalived.conf", "these-slave.keepalived.conf"),
+                    List.of("these.pcs.sh"));
+
+    /** Certificates and error pages that the configurations name are there. */
+    private static final FileResolver FILES =
+            new FileResolver() {
+                @Override
+                public Kind kind(String path) {
+                    return Kind.FILE;
+                }
+
+                @Override
+                public Content read(String path) {
+                    String page = "HTTP/1.0 503 Service Unavailable\r\n\r\nsorry\r\n";
+                    return new Content.Octets(Bytes.of(page.getBytes(StandardCharsets.US_ASCII)));
+                }
+            };
+
+    @Test
+    void seeds_giveExactlyTheFindingsExpected() throws Exception {
+        Path folder = folder();
+        List<String> lines = new ArrayList<>();
+        for (List<String> platform : PLATFORMS) {
+            lines.add("== " + String.join(" ", platform));
+            ConfigurationReader reader =
+                    ConfigurationReader.of("lb1", FILES, new FolderFiles(folder));
+            List<Path> files = platform.stream().map(folder::resolve).toList();
+            for (Found found : Examination.of(reader.read(files, NOW), NOW, false)) {
+                lines.add(line(found).replace(folder + "/", ""));
+            }
+        }
+        assertThat(String.join("\n", lines) + "\n")
+                .isEqualTo(Files.readString(folder.resolve("expected.txt")));
+    }
+
+    private static String line(Found found) {
+        String about =
+                found.values()
+                        .getOrDefault(
+                                "message",
+                                found.values()
+                                        .getOrDefault(
+                                                "resource",
+                                                found.values().getOrDefault("backend", "")));
+        return "%s %s %s %s"
+                .formatted(
+                        found.severity().label(),
+                        found.problem().id(),
+                        found.values()
+                                .getOrDefault("place", found.values().getOrDefault("cluster", "-")),
+                        about)
+                .strip();
+    }
+
+    private static Path folder() throws URISyntaxException {
+        var expected = SeedFindingsTest.class.getResource("seeds/expected.txt");
+        return Objects.requireNonNull(
+                Path.of(Objects.requireNonNull(expected, "expected.txt").toURI()).getParent());
+    }
+
+    /** Those of the folder, and no others. */
+    private record FolderFiles(Path folder) implements KeepalivedFiles {
+        @Override
+        public Content read(String path) {
+            try {
+                return new Content.Octets(Bytes.of(Files.readAllBytes(folder.resolve(path))));
+            } catch (IOException absent) {
+                return new Content.Unreadable("No such file or directory");
+            }
+        }
+
+        @Override
+        public List<String> list(String directory) {
+            return List.of();
+        }
+    }
+}

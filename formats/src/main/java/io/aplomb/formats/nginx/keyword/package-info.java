@@ -1,5 +1,0 @@
-/** Every directive that is known, and what this program does with it. */
-@NullMarked
-package io.aplomb.formats.nginx.keyword;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,124 @@
+package io.aplomb.host.events;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Two files that are written in turns: the older is emptied when the newer is full. Both are open
+ * from the begin, so that a process which gives its rights away goes on writing. For one thread.
+ *
+ * <p>A lock on a third file keeps other processes away; it is nobody else's to read, for reading it
+ * would end the lock (fcntl(2)).
+ */
+final class EventFile implements Closeable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
+
+    /** Some thousand events; with its pair twice that. */
+    static final long MAX_BYTES = 1 << 20;
+
+    /** Processes of one sort in one folder. */
+    private static final int MAX_PROCESSES = 64;
+
+    static final String ENDING = ".events.jsonl";
+
+    private final FileChannel lock;
+    private final List<FileChannel> files;
+    private int current;
+    private boolean torn;
+
+    /**
+     * @param current the one that was written to last
+     */
+    private EventFile(FileChannel lock, List<FileChannel> files, int current) {
+        this.lock = lock;
+        this.files = files;
+        this.current = current;
+    }
+
+    /**
+     * Takes the first free pair of files for a component.
+     *
+     * @throws IOException where the folder cannot be made or written to, or all are taken
+     */
+    static EventFile open(Path folder, String component) throws IOException {
+        Path _ = Files.createDirectories(folder);
+        for (int i = 1; i <= MAX_PROCESSES; i++) {
+            String name = i == 1 ? component : component + '-' + i;
+            FileChannel lock = locked(folder.resolve(name + ".lock"));
+            if (lock != null) {
+                Path first = folder.resolve(name + ".1" + ENDING);
+                Path second = folder.resolve(name + ".2" + ENDING);
+                List<FileChannel> files = List.of(append(first), append(second));
+                int newer =
+                        Files.getLastModifiedTime(first)
+                                                .compareTo(Files.getLastModifiedTime(second))
+                                        >= 0
+                                ? 0
+                                : 1;
+                return new EventFile(lock, files, newer);
+            }
+        }
+        throw new IOException(folder + ": " + MAX_PROCESSES + " processes write there already");
+    }
+
+    private static FileChannel append(Path file) throws IOException {
+        return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    /** An open and locked file; null where another process has it. */
+    private static @Nullable FileChannel locked(Path file) throws IOException {
+        FileChannel channel =
+                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileLock taken = null;
+        try {
+            taken = channel.tryLock();
+        } catch (OverlappingFileLockException ours) {
+            LOG.debug("{} belongs to this process already", file);
+        }
+        if (taken == null) {
+            channel.close();
+            return null;
+        }
+        return channel;
+    }
+
+    /** Adds a line that has its end. What fails half way is no line to readers. */
+    void append(String event) throws IOException {
+        if (files.get(current).size() >= MAX_BYTES) {
+            current = 1 - current;
+            FileChannel _ = files.get(current).truncate(0);
+        }
+        String line = (torn ? "\n" : "") + event;
+        ByteBuffer octets = ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
+        torn = true;
+        while (octets.hasRemaining()) {
+            int _ = files.get(current).write(octets);
+        }
+        torn = false;
+    }
+
+    @Override
+    public void close() {
+        try {
+            for (FileChannel file : files) {
+                file.close();
+            }
+            lock.close();
+        } catch (IOException failed) {
+            LOG.debug("events: {}", failed.toString());
+        }
+    }
+}

@@ -1,0 +1,185 @@
+package io.aplomb.host.events;
+
+import io.aplomb.api.event.Event;
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.EventSink;
+import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Moment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes down what one process tells. Who tells takes no lock and waits for no disk: a thread of
+ * its own writes, and what there is no room for is lost, counted, and told when there is room
+ * again.
+ */
+public final class EventJournal implements EventSink, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.events");
+
+    /** Far more than a failover has; a disk that hangs costs that much memory and no more. */
+    private static final int MAX_WAITING = 4096;
+
+    private static final Duration LAST_WORDS = Duration.ofMillis(500);
+    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+
+    /** Names the machine, where its host name is not it. */
+    public static final String NODE = "APLOMB_NODE";
+
+    private final String boot = line(BOOT);
+    private final String node;
+    private final String component;
+    private final Queue<Event> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger waitingCount = new AtomicInteger();
+    private final AtomicLong lost = new AtomicLong();
+    private final @Nullable Thread writer;
+    private volatile boolean closed;
+
+    /**
+     * @param file null where nothing is written
+     */
+    private EventJournal(@Nullable EventFile file, String node, String component) {
+        this.node = node;
+        this.component = component;
+        this.writer =
+                file == null
+                        ? null
+                        : Thread.ofPlatform().daemon().name("events").start(() -> write(file));
+    }
+
+    /**
+     * Begins to write down what a process tells, in the folder that its environment says. Where
+     * that cannot be, the machine has no timeline, and the process runs nevertheless.
+     *
+     * @param component what the process is: {@code proxy}, {@code vrrp}
+     */
+    public static EventJournal open(Map<String, String> environment, String component) {
+        EventFile file = null;
+        try {
+            Optional<Path> folder = EventFolder.of(environment);
+            file = folder.isEmpty() ? null : EventFile.open(folder.get(), component);
+        } catch (IOException refused) {
+            LOG.debug("no timeline is written: {}", refused.toString());
+        }
+        return new EventJournal(file, nodeName(environment), component);
+    }
+
+    /** How the machine of an environment is called: {@code APLOMB_NODE}, else its host name. */
+    public static String nodeName(Map<String, String> environment) {
+        return Optional.of(environment.getOrDefault(NODE, ""))
+                .filter(named -> !named.isEmpty())
+                .orElseGet(() -> line(HOST_NAME));
+    }
+
+    private static String line(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+
+    @Override
+    public void tell(EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+        tell(System.nanoTime(), kind, subject, text, figures);
+    }
+
+    @Override
+    public void tellOf(
+            Duration ago, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+        tell(System.nanoTime() - ago.toNanos(), kind, subject, text, figures);
+    }
+
+    /**
+     * Tells of something that is known only now.
+     *
+     * @param atNs when it happened, by {@link System#nanoTime}
+     */
+    public void tell(
+            long atNs, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+        if (writer == null) {
+            return;
+        }
+        if (waitingCount.incrementAndGet() > MAX_WAITING) {
+            waitingCount.decrementAndGet();
+            lost.incrementAndGet();
+            return;
+        }
+        waiting.add(event(atNs, kind, subject, text, figures));
+        LockSupport.unpark(writer);
+    }
+
+    private Event event(
+            long atNs, EventKind kind, String subject, String text, Map<Figure, Long> figures) {
+        long agoMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - atNs);
+        Moment at = new Moment(System.currentTimeMillis() - agoMs, atNs, boot);
+        return new Event(at, node, component, kind, subject, text, figures);
+    }
+
+    private void write(EventFile file) {
+        while (true) {
+            Event next = waiting.poll();
+            if (next != null) {
+                waitingCount.decrementAndGet();
+                write(next, file);
+            } else if (closed) {
+                file.close();
+                return;
+            } else {
+                LockSupport.park(this);
+            }
+        }
+    }
+
+    private void write(Event event, EventFile file) {
+        long unwritten = lost.get();
+        try {
+            if (unwritten > 0) {
+                Map<Figure, Long> figures = Map.of(Figure.EVENTS_LOST, unwritten);
+                file.append(
+                        EventLines.line(
+                                event(
+                                        System.nanoTime(),
+                                        EventKind.EVENTS_LOST,
+                                        component,
+                                        "",
+                                        figures)));
+                lost.addAndGet(-unwritten);
+            }
+            file.append(EventLines.line(event));
+        } catch (IOException refused) {
+            if (lost.getAndIncrement() == 0) {
+                LOG.warn("events are lost: {}", refused.toString());
+            }
+        }
+    }
+
+    /** Ends when what was told is written, or a moment later. */
+    @Override
+    public void close() {
+        closed = true;
+        if (writer == null) {
+            return;
+        }
+        LockSupport.unpark(writer);
+        try {
+            boolean _ = writer.join(LAST_WORDS);
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

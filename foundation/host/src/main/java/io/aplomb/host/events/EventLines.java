@@ -1,0 +1,131 @@
+package io.aplomb.host.events;
+
+import io.aplomb.api.event.Event;
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Moment;
+import io.aplomb.balancer.expr.convert.Json.Members;
+import io.aplomb.balancer.expr.convert.Json.Node;
+import io.aplomb.balancer.expr.convert.Json.Numeral;
+import io.aplomb.balancer.expr.convert.Json.Text;
+import io.aplomb.balancer.expr.value.Octets;
+import io.aplomb.host.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Events as JSON (RFC 8259), one object a line. Names are those of the enums, {@code server-down}.
+ */
+public final class EventLines {
+
+    private static final String TIME = "time";
+    private static final String MONOTONIC = "monotonicNs";
+    private static final String BOOT = "boot";
+    private static final String NODE = "node";
+    private static final String COMPONENT = "component";
+    private static final String KIND = "kind";
+    private static final String SUBJECT = "subject";
+    private static final String TEXT = "text";
+    private static final String FIGURES = "figures";
+
+    private EventLines() {}
+
+    /** The line of an event, with its end. */
+    static String line(Event event) {
+        StringBuilder line = new StringBuilder();
+        Json.write(line, members(event));
+        return line.append('\n').toString();
+    }
+
+    /** What the object has. */
+    public static Map<String, Object> members(Event event) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        members.put(TIME, Instant.ofEpochMilli(event.at().wallMs()).toString());
+        members.put(MONOTONIC, event.at().monotonicNs());
+        members.put(BOOT, event.at().boot());
+        members.put(NODE, event.node());
+        members.put(COMPONENT, event.component());
+        members.put(KIND, name(event.kind()));
+        members.put(SUBJECT, event.subject());
+        if (!event.text().isEmpty()) {
+            members.put(TEXT, event.text());
+        }
+        if (!event.figures().isEmpty()) {
+            members.put(FIGURES, figures(event.figures()));
+        }
+        return members;
+    }
+
+    /** Figures by their names. */
+    public static Map<String, Object> figures(Map<Figure, Long> figures) {
+        Map<String, Object> named = new LinkedHashMap<>();
+        for (Figure figure : Figure.values()) {
+            Long value = figures.get(figure);
+            if (value != null) {
+                named.put(name(figure), value);
+            }
+        }
+        return named;
+    }
+
+    /** The event of a line; empty where it is none that this version knows. */
+    static Optional<Event> read(String line) {
+        Node node =
+                io.aplomb.balancer.expr.convert.Json.read(
+                        Octets.text(line.getBytes(StandardCharsets.UTF_8)));
+        if (!(node instanceof Members(Map<String, Node> json))) {
+            return Optional.empty();
+        }
+        try {
+            Map<Figure, Long> figures = new EnumMap<>(Figure.class);
+            if (json.get(FIGURES) instanceof Members(Map<String, Node> named)) {
+                named.forEach(
+                        (name, value) -> figures.put(constant(Figure.class, name), number(value)));
+            }
+            return Optional.of(
+                    new Event(
+                            new Moment(
+                                    Instant.parse(text(json.get(TIME))).toEpochMilli(),
+                                    number(json.get(MONOTONIC)),
+                                    text(json.get(BOOT))),
+                            text(json.get(NODE)),
+                            text(json.get(COMPONENT)),
+                            constant(EventKind.class, text(json.get(KIND))),
+                            text(json.get(SUBJECT)),
+                            json.containsKey(TEXT) ? text(json.get(TEXT)) : "",
+                            figures));
+        } catch (IllegalArgumentException | DateTimeException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(@Nullable Node node) {
+        if (node instanceof Text(String octets)) {
+            return new String(Octets.of(octets), StandardCharsets.UTF_8);
+        }
+        throw new IllegalArgumentException("no text");
+    }
+
+    private static long number(@Nullable Node node) {
+        if (node instanceof Numeral(String digits)) {
+            return Long.parseLong(digits);
+        }
+        throw new IllegalArgumentException("no number");
+    }
+
+    /** As people write it: {@code server-down}. */
+    public static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static <E extends Enum<E>> E constant(Class<E> type, String name) {
+        return Enum.valueOf(type, name.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

@@ -1,0 +1,63 @@
+package io.aplomb.host.process;
+
+import io.aplomb.linux.RawSocket;
+import io.aplomb.linux.SystemCallException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tells systemd how far a server is (sd_notify(3)), where systemd asked for it. */
+public final class SystemdNotifier {
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.systemd");
+    private static final short AF_UNIX = 1;
+    private static final int NS_PER_US = 1_000;
+
+    private final String socket;
+
+    public SystemdNotifier(Map<String, String> environment) {
+        this.socket = environment.getOrDefault("NOTIFY_SOCKET", "");
+    }
+
+    /** It serves, from the start or again. */
+    public void ready(String status) {
+        tell("READY=1\nMAINPID=" + ProcessHandle.current().pid() + "\nSTATUS=" + status);
+    }
+
+    /** It takes a configuration up; {@link #ready} follows. */
+    public void reloading(String status) {
+        tell("RELOADING=1\nMONOTONIC_USEC=" + System.nanoTime() / NS_PER_US + "\nSTATUS=" + status);
+    }
+
+    /** It is about to end. */
+    public void stopping(String status) {
+        tell("STOPPING=1\nSTATUS=" + status);
+    }
+
+    private void tell(String text) {
+        if (socket.isEmpty()) {
+            return;
+        }
+        try (RawSocket datagrams = RawSocket.open(AF_UNIX, RawSocket.SOCK_DGRAM, 0)) {
+            datagrams.send(text.getBytes(StandardCharsets.UTF_8), address());
+        } catch (SystemCallException refused) {
+            LOG.warn("systemd cannot be told: {}", refused.getMessage());
+        }
+    }
+
+    /** unix(7): a name that begins with {@code @} is abstract, and begins with a zero octet. */
+    private byte[] address() {
+        byte[] path = socket.getBytes(StandardCharsets.UTF_8);
+        ByteBuffer address =
+                ByteBuffer.allocate(Short.BYTES + path.length + (socket.startsWith("@") ? 0 : 1))
+                        .order(ByteOrder.nativeOrder())
+                        .putShort(AF_UNIX)
+                        .put(path);
+        if (socket.startsWith("@")) {
+            address.put(Short.BYTES, (byte) 0);
+        }
+        return address.array();
+    }
+}

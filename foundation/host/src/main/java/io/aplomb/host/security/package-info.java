@@ -1,0 +1,5 @@
+/** Files that hold secrets, and TLS trust settings. */
+@NullMarked
+package io.aplomb.host.security;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,135 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.host.text.Options;
+import java.util.List;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+
+/** What the command line of {@code aplomb lab} accepts. */
+final class LabSpec {
+    static final String WORDS = "0..*";
+    static final String LAB = "--lab";
+    static final String NAME = "--name";
+    static final String LOOPBACK = "--loopback";
+    static final String JSON = "--json";
+    static final String FOLLOW = "--follow";
+    static final String ONE_WAY = "--one-way";
+    static final String NETWORK = "--network";
+    static final String DELAY = "--delay";
+
+    private static final int FAILED = 1;
+
+    private LabSpec() {}
+
+    static CommandSpec lab() {
+        CommandSpec lab = failing(CommandSpec.create().name(LabCommand.NAME));
+        lab.usageMessage()
+                .description(
+                        "Several machines on this one, and every failure at the press of a button:"
+                                + " docs/lab.md.")
+                .synopsisSubcommandLabel("COMMAND");
+        add(lab, up());
+        add(lab, command("down", "End a lab, with all that runs in it.", "0..1", "LAB"));
+        CommandSpec status = command("status", "How a lab stands.", "0..1", "LAB");
+        add(lab, status.addOption(Options.flag(JSON, "As JSON.")));
+        CommandSpec exec =
+                command(
+                        "exec",
+                        "Run a program on a machine, at this terminal; a shell when none is named.",
+                        "1..*",
+                        "MACHINE [PROGRAM WORD...]");
+        exec.parser().stopAtPositional(true);
+        add(lab, exec.addOption(which()));
+        CommandSpec logs =
+                command("logs", "What a machine's services print.", "1", "MACHINE[/SERVICE]");
+        add(
+                lab,
+                logs.addOption(Options.flag("-f", FOLLOW, "Go on as it comes."))
+                        .addOption(which()));
+        target(lab, "kill", "Cut the power of a machine, or kill a service.");
+        target(lab, "stop", "End a machine or a service in order.");
+        target(lab, "start", "Boot a machine, or start a service, and wait until it is ready.");
+        target(lab, "pause", "Have a machine or a service hang (SIGSTOP).");
+        target(lab, "resume", "Have it go on.");
+        add(lab, cut());
+        add(lab, slow());
+        add(
+                lab,
+                command("heal", "Put all cables in, lose nothing any more.", "0", "")
+                        .addOption(which()));
+        return lab;
+    }
+
+    private static CommandSpec slow() {
+        CommandSpec slow =
+                command(
+                        "slow",
+                        "Have each frame to and from a machine take longer.",
+                        "1",
+                        "MACHINE");
+        slow.addOption(
+                Options.text(DELAY, "100ms|2s", "How much longer, each way (default: 100ms)."));
+        return slow.addOption(which());
+    }
+
+    private static CommandSpec up() {
+        CommandSpec up =
+                command("up", "Start a lab, and return when all is ready.", "1", "TOPOLOGY");
+        up.addOption(
+                Options.text(NAME, "NAME", "What the lab is called (default: as its topology)."));
+        return up.addOption(
+                Options.flag(
+                        LOOPBACK,
+                        "On loopback addresses, as where a user may not make networks: real"
+                                + " programs, no cables, no virtual IPs."));
+    }
+
+    private static CommandSpec cut() {
+        CommandSpec cut =
+                command(
+                        "cut",
+                        "Pull the cables of a machine, or cut it off from another one.",
+                        "1..2",
+                        "MACHINE [MACHINE]");
+        cut.addOption(
+                Options.flag(ONE_WAY, "Lose only what the first one sends to the second one."));
+        cut.addOption(Options.text(NETWORK, "NETWORK", "On this network only (default: on all)."));
+        return cut.addOption(which());
+    }
+
+    private static void target(CommandSpec lab, String name, String about) {
+        add(lab, command(name, about, "1", "MACHINE[/SERVICE]").addOption(which()));
+    }
+
+    private static void add(CommandSpec lab, CommandSpec command) {
+        lab.addSubcommand(command.name(), command);
+    }
+
+    private static CommandSpec command(String name, String about, String arity, String words) {
+        CommandSpec command = failing(CommandSpec.create().name(name));
+        command.usageMessage().description(about);
+        command.addOption(Options.help());
+        if (!words.isEmpty()) {
+            command.addPositional(
+                    PositionalParamSpec.builder()
+                            .index(WORDS)
+                            .arity(arity)
+                            .type(List.class)
+                            .auxiliaryTypes(String.class)
+                            .paramLabel(words)
+                            .build());
+        }
+        return command;
+    }
+
+    private static OptionSpec which() {
+        return Options.text(LAB, "LAB", "Which lab, where several are up.");
+    }
+
+    private static CommandSpec failing(CommandSpec command) {
+        command.exitCodeOnInvalidInput(FAILED);
+        command.exitCodeOnExecutionException(FAILED);
+        return command;
+    }
+}

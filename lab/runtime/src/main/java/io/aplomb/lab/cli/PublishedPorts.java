@@ -1,0 +1,119 @@
+package io.aplomb.lab.cli;
+
+import io.aplomb.lab.Lab;
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.net.Relay;
+import io.aplomb.lab.topology.MachinePlan;
+import io.aplomb.lab.topology.MachinePlan.PublishedPort;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Ports of 127.0.0.1 behind which machines answer: octets are carried over by this process, so that
+ * no packet ever leaves a lab.
+ */
+public final class PublishedPorts implements Closeable {
+    private static final int BACKLOG = 128;
+    private static final int CONNECT_LIMIT_MS = 5_000;
+
+    private record Port(LabMachine machine, PublishedPort plan, ServerSocket listener) {
+        String url() {
+            String scheme = plan.tls() ? "https" : "http";
+            return "%s://127.0.0.1:%d/".formatted(scheme, listener.getLocalPort());
+        }
+
+        String told() {
+            String taken =
+                    listener.getLocalPort() == plan.port() ? "" : " (" + plan.port() + " is taken)";
+            return "%s%s is %s, as %s reaches it"
+                    .formatted(url(), taken, plan.target(), machine.name());
+        }
+    }
+
+    private final List<Port> ports = new ArrayList<>();
+
+    /** Opens all ports that a topology publishes; one that is taken gives way to a free one. */
+    public static PublishedPorts open(Lab lab) throws IOException {
+        PublishedPorts all = new PublishedPorts();
+        try {
+            for (MachinePlan machine : lab.topology().machines()) {
+                for (PublishedPort plan : machine.published()) {
+                    Port port = new Port(lab.machine(machine.name()), plan, listen(plan.port()));
+                    all.ports.add(port);
+                    Thread _ = Thread.ofVirtual().name("published").start(() -> accept(port));
+                }
+            }
+            return all;
+        } catch (IOException refused) {
+            all.close();
+            throw refused;
+        }
+    }
+
+    private static ServerSocket listen(int port) throws IOException {
+        InetAddress here = InetAddress.getLoopbackAddress();
+        try {
+            return new ServerSocket(port, BACKLOG, here);
+        } catch (IOException taken) {
+            return new ServerSocket(0, BACKLOG, here);
+        }
+    }
+
+    private static InetSocketAddress target(LabMachine machine, PublishedPort plan) {
+        return new InetSocketAddress(
+                plan.target().address().map(Object::toString).orElseGet(machine::address),
+                plan.target().port());
+    }
+
+    private static void accept(Port port) {
+        while (!port.listener().isClosed()) {
+            try {
+                Socket client = port.listener().accept();
+                Thread _ = Thread.ofVirtual().start(() -> carry(port, client));
+            } catch (IOException closed) {
+                // The lab ends.
+            }
+        }
+    }
+
+    private static void carry(Port port, Socket client) {
+        try (client;
+                SocketChannel channel = port.machine().call(SocketChannel::open);
+                Socket server = channel.socket()) {
+            server.connect(target(port.machine(), port.plan()), CONNECT_LIMIT_MS);
+            Relay.carry(client, server);
+        } catch (IOException unreachable) {
+            // The client sees its connection end, as when it had asked there itself.
+        }
+    }
+
+    private static void closeQuietly(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException gone) {
+            // It is closed all the same.
+        }
+    }
+
+    /** Lines for people: where each port leads. */
+    public List<String> told() {
+        return ports.stream().map(Port::told).toList();
+    }
+
+    /** What to open in a browser. */
+    List<String> urls() {
+        return ports.stream().map(Port::url).toList();
+    }
+
+    @Override
+    public void close() {
+        ports.forEach(port -> closeQuietly(port.listener()));
+    }
+}

@@ -1,0 +1,157 @@
+package io.aplomb.lab.demo;
+
+import io.aplomb.host.process.ThisProgram;
+import io.aplomb.host.text.Options;
+import io.aplomb.lab.udpdemo.Demo;
+import io.aplomb.lab.udpdemo.DemoCommands;
+import io.aplomb.lab.udpdemo.LoopbackRouterProcess;
+import io.aplomb.lab.udpdemo.Program;
+import io.aplomb.lab.udpdemo.WebServerProcess;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParseResult;
+
+/** {@code aplomb demo [--once]}, and the application server process it starts. */
+public final class DemoCommand {
+
+    public static final String NAME = "demo";
+
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+    private static final String ONCE = "--once";
+
+    private final PrintStream out;
+    private final PrintStream err;
+
+    public DemoCommand(PrintStream out, PrintStream err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    /** What the command line accepts. */
+    public static CommandSpec spec() {
+        CommandSpec command = CommandSpec.create().name(NAME);
+        command.usageMessage()
+                .description(
+                        "Starts a whole platform on this machine (balancers, application servers,"
+                                + " a database), has things fail while students register, and tells"
+                                + " what each failure cost them.");
+        command.addOption(
+                Options.flag(
+                        ONCE, "Play once and end: exit 0 when all went as it must, 1 if not."));
+        return command;
+    }
+
+    public static CommandSpec serverSpec() {
+        return hidden(DemoCommands.SERVER, "NAME ADDRESS:PORT", 2);
+    }
+
+    /** Plays; the exit code says whether all went as it must. */
+    public int play(ParseResult command) {
+        try {
+            boolean once = command.hasMatchedOption(ONCE);
+            Optional<String> obstacle = PlatformDemo.obstacle();
+            if (obstacle.isEmpty()) {
+                return PlatformDemo.start(once);
+            }
+            out.println("This is the small demonstration, on loopback addresses. The whole one");
+            out.println("has machines of its own, and cannot be played here: " + obstacle.get());
+            return new Demo(thisProgram(), out).run(once) ? OK : FAILED;
+        } catch (IOException failure) {
+            err.println("aplomb demo: " + failure.getMessage());
+            return FAILED;
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+            return FAILED;
+        }
+    }
+
+    /** Not for people. */
+    public static CommandSpec platformSpec() {
+        return hidden(DemoCommands.PLATFORM, "FOLDER ONCE", 2);
+    }
+
+    /** Plays in a lab; this process may make machines. */
+    public int playInLab(ParseResult command) {
+        List<String> words = command.matchedPositionalValue(0, List.of());
+        try {
+            return PlatformDemo.play(Path.of(words.get(0)), Boolean.parseBoolean(words.get(1)), out)
+                    ? OK
+                    : FAILED;
+        } catch (IOException failure) {
+            err.println("aplomb demo: " + failure.getMessage());
+            return FAILED;
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+            return FAILED;
+        }
+    }
+
+    /** Not for people. */
+    public static CommandSpec routerSpec() {
+        return hidden(DemoCommands.LOOPBACK_ROUTER, "NAME PRIORITY OWN PEER VIRTUAL PORT", 6);
+    }
+
+    private static CommandSpec hidden(String name, String words, int count) {
+        CommandSpec command = CommandSpec.create().name(name);
+        command.usageMessage().hidden(true);
+        command.addPositional(
+                PositionalParamSpec.builder()
+                        .index("0.." + (count - 1))
+                        .arity(Integer.toString(count))
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .paramLabel(words)
+                        .build());
+        return command;
+    }
+
+    /** Is a virtual router until the process is ended. */
+    public int route(ParseResult command) {
+        List<String> words = command.matchedPositionalValue(0, List.of());
+        try {
+            LoopbackRouterProcess.run(
+                    words.get(0),
+                    Integer.parseInt(words.get(1)),
+                    words.get(2),
+                    words.get(3),
+                    words.get(4),
+                    Integer.parseInt(words.get(5)));
+            return OK;
+        } catch (IOException failure) {
+            err.println("aplomb demo-router: " + failure.getMessage());
+            return FAILED;
+        }
+    }
+
+    /** Serves until the process is ended. */
+    public int serve(ParseResult command) {
+        List<String> words = command.matchedPositionalValue(0, List.of());
+        try {
+            String place = words.get(1);
+            int colon = place.lastIndexOf(':');
+            WebServerProcess.serve(
+                    words.get(0),
+                    place.substring(0, colon),
+                    Integer.parseInt(place.substring(colon + 1)));
+            new CountDownLatch(1).await();
+            return OK;
+        } catch (IOException failure) {
+            err.println("aplomb demo-server: " + failure.getMessage());
+            return FAILED;
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+            return OK;
+        }
+    }
+
+    private static Program thisProgram() throws IOException {
+        return new Program(ThisProgram.command());
+    }
+}

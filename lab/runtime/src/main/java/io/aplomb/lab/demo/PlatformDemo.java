@@ -1,0 +1,151 @@
+package io.aplomb.lab.demo;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.host.events.EventFolder;
+import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.process.Tether;
+import io.aplomb.host.process.ThisProgram;
+import io.aplomb.lab.Ground;
+import io.aplomb.lab.Lab;
+import io.aplomb.lab.Lab.Settings;
+import io.aplomb.lab.cli.LabConsole;
+import io.aplomb.lab.cli.LabEvents;
+import io.aplomb.lab.cli.PublishedPorts;
+import io.aplomb.lab.cli.SweptFolder;
+import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.lab.progres.ProgresPlay;
+import io.aplomb.lab.topology.Topologies;
+import io.aplomb.lab.topology.Topology;
+import io.aplomb.lab.udpdemo.DemoCommands;
+import io.aplomb.lab.udpdemo.Story;
+import io.aplomb.monitoring.timeline.Timelines;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The whole demonstration: the platform PROGRES in a lab. A process of its own plays it, which may
+ * make machines where this one may not, and ends when this one does, however.
+ */
+final class PlatformDemo {
+
+    private static final String TOPOLOGY = "progres";
+
+    /** Set by the launcher: where it is itself, in the project's folder. */
+    private static final String LAUNCHER = "aplomb.program";
+
+    private static final long END_LIMIT_S = 30;
+
+    private static final String[] PROBE = {
+        "aplomb", "probe", "http://192.168.112.180/health", "--every", "50ms"
+    };
+    private static final Duration PROBE_LIMIT = Duration.ofSeconds(10);
+
+    private PlatformDemo() {}
+
+    /** Why it cannot be played here, for people; empty when it can. */
+    static Optional<String> obstacle() {
+        if (!Files.isDirectory(example().resolve("target/progres"))) {
+            return Optional.of("its application is not built (" + example() + ")");
+        }
+        return Ground.whyNoNetworks();
+    }
+
+    private static Path launcher() {
+        return Path.of(System.getProperty(LAUNCHER, "aplomb")).toAbsolutePath();
+    }
+
+    private static Path example() {
+        return launcher().resolveSibling("examples").resolve("progres");
+    }
+
+    /**
+     * Has it played; returns the exit code.
+     *
+     * @param once end after the play
+     */
+    static int start(boolean once) throws IOException, InterruptedException {
+        Path folder = Files.createTempDirectory("aplomb-demo-");
+        List<String> program = new ArrayList<>(ThisProgram.command());
+        program.addAll(List.of(DemoCommands.PLATFORM, folder.toString(), Boolean.toString(once)));
+        // In a session of its own: Ctrl-C is for this process, and what it started ends in order.
+        List<String> command = new ArrayList<>(List.of("setsid", "--wait"));
+        command.addAll(Ground.find().command(SweptFolder.command(folder, program)));
+        Process play =
+                new ProcessBuilder(command)
+                        .redirectOutput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(play)));
+        return play.waitFor();
+    }
+
+    /** It ends with its input, and has swept its folder when its process is gone. */
+    private static void end(Process play) {
+        try {
+            play.getOutputStream().close();
+            boolean _ = play.waitFor(END_LIMIT_S, TimeUnit.SECONDS);
+        } catch (IOException gone) {
+            // It has ended already.
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Plays it in this process; whether all went as it must. */
+    static boolean play(Path folder, boolean once, PrintStream out)
+            throws IOException, InterruptedException {
+        Tether.watch();
+        Story story = new Story(out, System.nanoTime());
+        Topology topology = Topologies.load(TOPOLOGY);
+        story.chapter(topology.about());
+        topology.leftOut()
+                .forEach(each -> story.note("left out: " + each.part() + ": " + each.reason()));
+        Settings settings = new Settings(folder, launcher(), List.of(), story::event);
+        Map<String, String> journalHere =
+                Map.of(EventFolder.VARIABLE, LabEvents.ofKeeper(folder).toString());
+        try (Lab lab = Lab.up(topology, settings);
+                PublishedPorts ports = PublishedPorts.open(lab);
+                LabConsole console = LabConsole.open(lab, folder);
+                EventJournal journal = EventJournal.open(journalHere, "demo")) {
+            ProgresPlay play =
+                    new ProgresPlay(
+                            lab,
+                            example(),
+                            story,
+                            title -> journal.tell(EventKind.ACT, "", title, Map.of()));
+            play.awaitWhole();
+            story.event("The platform is up. For your browser, while it lasts:");
+            console.told().forEach(story::note);
+            ports.told().forEach(story::note);
+            long beganMs = System.currentTimeMillis();
+            // Beside the students, who tell how long they waited, but not when.
+            LabProcess probe = lab.machine("student").start(PROBE);
+            boolean good = play.play();
+            probe.stop(PROBE_LIMIT);
+            story.chapter("What cost most, over all layers and machines (aplomb timeline)");
+            Timelines.gravest(LabEvents.places(folder), beganMs, false)
+                    .lines()
+                    .forEach(story::note);
+            story.chapter(
+                    good
+                            ? "Done: everything failed once, and nobody's registration was lost"
+                            : "NOT as it must be: see the lines marked WRONG above");
+            if (!once) {
+                console.told().forEach(story::note);
+                ports.told().forEach(story::note);
+                story.note("The platform stays up for you to try. Ctrl-C ends it.");
+                new CountDownLatch(1).await();
+            }
+            return good;
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Monitored services as a mon.cf describes them: of what hosts each is asked, how often, on what it
- * depends, and who is told when. Immutable.
- */
-@NullMarked
-package io.aplomb.model.monitor;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.aplomb.model.timeline;
-
-/**
- * An event on the one axis of time that all machines share.
- *
- * @param ns since 1970
- */
-record Dated(long ns, Event event) {}

@@ -1,8 +1,0 @@
-/**
- * What happened, and what it cost: events of all layers become one timeline for each failover.
- * Pure.
- */
-@NullMarked
-package io.aplomb.model.timeline;
-
-import org.jspecify.annotations.NullMarked;

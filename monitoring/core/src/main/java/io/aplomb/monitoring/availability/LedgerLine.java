@@ -1,0 +1,148 @@
+package io.aplomb.monitoring.availability;
+
+import io.aplomb.monitoring.model.ServiceName;
+import io.aplomb.monitoring.watch.Presence;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/**
+ * A line of a ledger: when, what, and four digits by which a damaged line is known. So a line that
+ * a crash cut off, or a disk changed, costs no more than itself.
+ */
+public sealed interface LedgerLine {
+
+    /** In milliseconds since 1970. */
+    long atMs();
+
+    /**
+     * From now on a service is there, or is not.
+     *
+     * @param goesOn whether it was so before the begin of the ledger
+     */
+    record Changed(long atMs, ServiceName service, Presence presence, boolean goesOn)
+            implements LedgerLine {}
+
+    /** What is expected of a service from now on. */
+    record Expected(long atMs, ServiceName service, Expectation expectation)
+            implements LedgerLine {}
+
+    /** Nobody measures anything from now on. */
+    record Ended(long atMs) implements LedgerLine {}
+
+    /** What was measured in a time that is long past. */
+    record Summed(ServiceName service, Sum sum) implements LedgerLine {
+        @Override
+        public long atMs() {
+            return sum.fromMs();
+        }
+    }
+
+    /** A time and what was measured in it, in milliseconds. */
+    record Sum(long fromMs, long toMs, long upMs, long downMs, long plannedMs, int outages) {}
+
+    /** As it is written, with a line end. */
+    default String text() {
+        String text =
+                switch (this) {
+                    case Changed line ->
+                            "%d %s %s"
+                                    .formatted(
+                                            line.atMs(),
+                                            line.goesOn()
+                                                    ? code(line.presence()).toLowerCase(Locale.ROOT)
+                                                    : code(line.presence()),
+                                            line.service());
+                    case Expected line ->
+                            "%d E %s %s %d %s"
+                                    .formatted(
+                                            line.atMs(),
+                                            line.service(),
+                                            line.expectation().target(),
+                                            line.expectation().intervalMs(),
+                                            line.expectation().layer());
+                    case Ended line -> "%d X".formatted(line.atMs());
+                    case Summed line ->
+                            "%d S %s %d %d %d %d %d"
+                                    .formatted(
+                                            line.sum().fromMs(),
+                                            line.service(),
+                                            line.sum().toMs(),
+                                            line.sum().upMs(),
+                                            line.sum().downMs(),
+                                            line.sum().plannedMs(),
+                                            line.sum().outages());
+                };
+        return text + ' ' + seal(text) + '\n';
+    }
+
+    private static String code(Presence presence) {
+        return switch (presence) {
+            case UP -> "U";
+            case DOWN -> "D";
+            case PLANNED -> "P";
+            case UNKNOWN -> "N";
+        };
+    }
+
+    private static String seal(String text) {
+        CRC32 sum = new CRC32();
+        sum.update(text.getBytes(StandardCharsets.UTF_8));
+        return String.format(Locale.ROOT, "%04x", sum.getValue() & 0xffff);
+    }
+
+    /** Reads a line; empty where it is damaged. */
+    static Optional<LedgerLine> parse(String line) {
+        int last = line.lastIndexOf(' ');
+        if (last < 0 || !line.substring(last + 1).equals(seal(line.substring(0, last)))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(parse(line.substring(0, last).split(" ", 6)));
+        } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException unknown) {
+            return Optional.empty();
+        }
+    }
+
+    private static LedgerLine parse(String[] cells) {
+        long atMs = Long.parseLong(cells[0]);
+        return switch (cells[1]) {
+            case "X" -> new Ended(atMs);
+            case "E" ->
+                    new Expected(
+                            atMs,
+                            service(cells[2]),
+                            new Expectation(
+                                    cells[5],
+                                    Double.parseDouble(cells[3]),
+                                    Long.parseLong(cells[4])));
+            case "S" -> {
+                String[] rest = cells[5].split(" ", -1);
+                yield new Summed(
+                        service(cells[2]),
+                        new Sum(
+                                atMs,
+                                Long.parseLong(cells[3]),
+                                Long.parseLong(cells[4]),
+                                Long.parseLong(rest[0]),
+                                Long.parseLong(rest[1]),
+                                Integer.parseInt(rest[2])));
+            }
+            default -> {
+                String code = cells[1].toUpperCase(Locale.ROOT);
+                for (Presence each : Presence.values()) {
+                    if (code(each).equals(code)) {
+                        yield new Changed(atMs, service(cells[2]), each, !code.equals(cells[1]));
+                    }
+                }
+                throw new IllegalArgumentException(cells[1]);
+            }
+        };
+    }
+
+    private static ServiceName service(String text) {
+        int colon = text.indexOf(':');
+        return new ServiceName(text.substring(0, colon), text.substring(colon + 1));
+    }
+}

@@ -1,0 +1,126 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.Diagnostics;
+import io.aplomb.monitoring.model.Dependency;
+import io.aplomb.monitoring.model.MonitorConfig;
+import io.aplomb.monitoring.model.Service;
+import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.ServiceName;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What is seen only when the whole file is read. */
+final class CrossChecks {
+
+    private final MonitorConfig config;
+    private final Diagnostics diagnostics;
+
+    private CrossChecks(MonitorConfig config, Diagnostics diagnostics) {
+        this.config = config;
+        this.diagnostics = diagnostics;
+    }
+
+    static void check(
+            MonitorConfig config,
+            Map<String, LogicalLine> watches,
+            Map<String, LogicalLine> groups,
+            Diagnostics diagnostics) {
+        CrossChecks checks = new CrossChecks(config, diagnostics);
+        groups.forEach(
+                (group, line) -> {
+                    if (!watches.containsKey(group)) {
+                        diagnostics.warning(
+                                line.position(0),
+                                line.text().length(),
+                                "nothing watches the group '%s'".formatted(group));
+                    }
+                });
+        watches.forEach(
+                (group, line) -> {
+                    if (config.services().stream().noneMatch(each -> isOf(each, group))) {
+                        diagnostics.warning(
+                                line.position(0),
+                                line.text().length(),
+                                "the watch of '%s' has no service".formatted(group));
+                    }
+                });
+        config.services().forEach(checks::check);
+    }
+
+    private static boolean isOf(Service service, String group) {
+        return service.name().group().equals(group);
+    }
+
+    private void check(Service service) {
+        boolean asked = service.monitor().isPresent();
+        if (asked != service.rhythm().intervalMs() > 0) {
+            diagnostics.warning(
+                    service.position(),
+                    0,
+                    "%s is never asked, for it has no %s"
+                            .formatted(service.name(), asked ? "interval" : "monitor"),
+                    asked ? "write one, such as: interval 1m" : "write one, or take interval away");
+        }
+        int hosts = config.hosts(service.name().group()).size();
+        if (service.objective().hosts() > hosts) {
+            diagnostics.error(
+                    service.position(),
+                    0,
+                    "%s needs %d hosts, and has %d"
+                            .formatted(service.name(), service.objective().hosts(), hosts));
+        }
+        List<Function<Needs, Optional<Dependency>>> sorts =
+                List.of(Needs::alerts, Needs::monitor, Needs::hosts);
+        sorts.forEach(
+                sort -> {
+                    unknown(service, sort);
+                    if (goesRound(service.name(), service.name(), sort, new HashSet<>())) {
+                        diagnostics.error(
+                                service.position(),
+                                0,
+                                "%s depends on itself".formatted(service.name()),
+                                "take one of the dependencies of the circle away");
+                    }
+                });
+    }
+
+    private void unknown(Service service, Function<Needs, Optional<Dependency>> sort) {
+        needed(service, sort)
+                .filter(each -> config.service(each).isEmpty())
+                .forEach(
+                        each ->
+                                diagnostics.error(
+                                        service.position(),
+                                        0,
+                                        "%s depends on %s, which is not there"
+                                                .formatted(service.name(), each),
+                                        MonFile.advice(
+                                                each,
+                                                config.services().stream()
+                                                        .map(Service::name)
+                                                        .toList())));
+    }
+
+    private static Stream<ServiceName> needed(
+            Service service, Function<Needs, Optional<Dependency>> sort) {
+        return sort.apply(service.needs()).stream().flatMap(Dependency::services);
+    }
+
+    private boolean goesRound(
+            ServiceName from,
+            ServiceName to,
+            Function<Needs, Optional<Dependency>> sort,
+            Set<ServiceName> seen) {
+        return config.service(from).stream()
+                .flatMap(each -> needed(each, sort))
+                .anyMatch(
+                        each ->
+                                each.equals(to)
+                                        || (seen.add(each) && goesRound(each, to, sort, seen)));
+    }
+}

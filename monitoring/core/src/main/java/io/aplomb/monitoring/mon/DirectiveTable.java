@@ -1,0 +1,66 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.Check;
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.config.Status;
+import io.aplomb.monitoring.mon.Directive.Scope;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** All directives of Mon 1.3.6. */
+public final class DirectiveTable {
+
+    private static final String RESOURCE = "directives.tsv";
+    private static final int COLUMNS = 4;
+    private static final List<Directive> ROWS = read();
+
+    private DirectiveTable() {}
+
+    private static List<Directive> read() {
+        try (InputStream in = DirectiveTable.class.getResourceAsStream(RESOURCE)) {
+            String text =
+                    new String(Check.present(in, RESOURCE).readAllBytes(), StandardCharsets.UTF_8);
+            return text.lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(DirectiveTable::row)
+                    .toList();
+        } catch (IOException broken) {
+            throw new UncheckedIOException(broken);
+        }
+    }
+
+    private static Directive row(String line) {
+        List<String> cells = List.of(line.split("\t", -1));
+        Check.argument(cells.size() == COLUMNS, "4 columns wanted: " + line);
+        return new Directive(
+                Scope.of(cells.get(0)),
+                cells.get(1),
+                Status.valueOf(cells.get(2)),
+                cells.get(3).equals("-") ? "" : cells.get(3));
+    }
+
+    /** In the order of the table. */
+    public static List<Directive> all() {
+        return ROWS;
+    }
+
+    /** Those of a scope. */
+    public static List<Directive> in(Scope scope) {
+        return ROWS.stream().filter(row -> row.scope() == scope).toList();
+    }
+
+    static Optional<Directive> find(Scope scope, String name) {
+        return in(scope).stream().filter(row -> row.name().equals(name)).findFirst();
+    }
+
+    /** What to say of a word that no scope named has. */
+    static String advice(String word, List<Scope> scopes) {
+        return Suggestions.advice(
+                word,
+                scopes.stream().flatMap(scope -> in(scope).stream()).map(Directive::name).toList());
+    }
+}

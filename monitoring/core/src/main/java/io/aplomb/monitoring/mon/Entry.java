@@ -1,0 +1,132 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Severity;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Word;
+import io.aplomb.monitoring.model.AlertPeriod.ExitRange;
+import io.aplomb.monitoring.model.Service.Invocation;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A directive with what stands behind it.
+ *
+ * @param valueAt where that begins in the line
+ */
+record Entry(LogicalLine line, String name, int valueAt) {
+
+    private static final Pattern FORM = Pattern.compile("(\\w+)\\s*");
+    private static final Pattern EXITS = Pattern.compile("(\\d{1,3})(?:-(\\d{1,3}))?");
+    private static final Pattern EXIT_OPTION =
+            Pattern.compile("exit\\s*=\\s*(\\S+)\\s*", Pattern.CASE_INSENSITIVE);
+    private static final String NO_HOSTS = ";;";
+
+    /** Of a line that is not empty. */
+    static Entry of(LogicalLine line) {
+        Matcher matcher = FORM.matcher(line.text());
+        return matcher.lookingAt()
+                ? new Entry(line, matcher.group(1), matcher.end())
+                : new Entry(line, line.text(), line.text().length());
+    }
+
+    String value() {
+        return line.text().substring(valueAt);
+    }
+
+    SourcePosition position() {
+        return line.position(0);
+    }
+
+    List<Word> words() throws Refusal {
+        return Words.of(line, valueAt);
+    }
+
+    /** A refusal that points to the value. */
+    Refusal refusal(String message, String advice) {
+        return new Refusal(
+                new Diagnostic(
+                        Severity.ERROR,
+                        line.position(valueAt),
+                        message,
+                        value().length(),
+                        null,
+                        advice));
+    }
+
+    long timeMs() throws Refusal {
+        return timeMs(value().strip());
+    }
+
+    long timeMs(String text) throws Refusal {
+        return TimeValue.ms(text)
+                .orElseThrow(
+                        () ->
+                                refusal(
+                                        "%s: '%s' is no time".formatted(name, text),
+                                        "write a number above 0 with s, m, h or d, such as 30s or"
+                                                + " 1.5h"));
+    }
+
+    int number() throws Refusal {
+        String text = value().strip();
+        if (!text.matches("\\d{1,9}")) {
+            throw refusal("%s: '%s' is no number".formatted(name, text), "write it in digits");
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** {@code 1}, {@code yes}, {@code no} and their like; nothing is yes. */
+    boolean flag() throws Refusal {
+        return switch (value().strip().toLowerCase(Locale.ROOT)) {
+            case "", "1", "y", "yes", "true", "on" -> true;
+            case "0", "n", "no", "false", "off" -> false;
+            default -> throw refusal("%s is yes or no".formatted(name), "write yes or no");
+        };
+    }
+
+    ExitRange exits(String text) throws Refusal {
+        Matcher matcher = EXITS.matcher(text);
+        if (!matcher.matches()) {
+            throw refusal(
+                    "'%s' are no exit statuses".formatted(text), "write them as in 3 or 10-20");
+        }
+        int first = Integer.parseInt(matcher.group(1));
+        String last = matcher.group(2);
+        return new ExitRange(first, last == null ? first : Integer.parseInt(last));
+    }
+
+    /** Behind an alert: for which exit statuses it is. */
+    Optional<ExitRange> exitOption() throws Refusal {
+        Matcher matcher = EXIT_OPTION.matcher(value());
+        return matcher.lookingAt() ? Optional.of(exits(matcher.group(1))) : Optional.empty();
+    }
+
+    Entry withoutExitOption() {
+        Matcher matcher = EXIT_OPTION.matcher(value());
+        return matcher.lookingAt() ? new Entry(line, name, valueAt + matcher.end()) : this;
+    }
+
+    /** A program and its words. */
+    Invocation invocation() throws Refusal {
+        List<Word> words = words();
+        if (words.isEmpty()) {
+            throw refusal(
+                    "%s: the program is missing".formatted(name),
+                    "write its name, such as "
+                            + (name.equals("monitor")
+                                    ? "fping.monitor"
+                                    : "mail.alert admin@example.org"));
+        }
+        boolean alone = words.size() > 1 && words.getLast().is(NO_HOSTS);
+        return new Invocation(
+                words.getFirst().text(),
+                words.subList(1, words.size() - (alone ? 1 : 0)).stream().map(Word::text).toList(),
+                !alone,
+                words.getFirst().position());
+    }
+}

@@ -1,0 +1,301 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Diagnostics;
+import io.aplomb.base.Severity;
+import io.aplomb.base.Suggestions;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.base.config.Status;
+import io.aplomb.monitoring.model.MonitorConfig;
+import io.aplomb.monitoring.model.ServiceName;
+import io.aplomb.monitoring.model.TimePeriod;
+import io.aplomb.monitoring.mon.Directive.Scope;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a mon.cf. A line that makes no sense is told, and reading goes on, so that all mistakes are
+ * found at once; with one of them there is no configuration.
+ */
+public final class MonFile {
+
+    private static final Pattern VARIABLE = Pattern.compile("(\\w+)\\s*=\\s*(.*)");
+    private static final Pattern ENVIRONMENT = Pattern.compile("([A-Z_][A-Z0-9_]*)=(.*)");
+    private static final Pattern LABEL =
+            Pattern.compile("([a-z_]\\w*)\\s*:\\s*", Pattern.CASE_INSENSITIVE);
+    private static final String TAG = "[a-zA-Z0-9_.-]+";
+
+    private final Diagnostics diagnostics = new Diagnostics();
+    private final SettingsDraft settings = new SettingsDraft();
+    private final Map<String, List<String>> groups = new LinkedHashMap<>();
+    private final Map<ServiceName, ServiceDraft> services = new LinkedHashMap<>();
+    private final Map<String, LogicalLine> watches = new LinkedHashMap<>();
+    private final Map<String, LogicalLine> groupLines = new LinkedHashMap<>();
+
+    /** The record that lines belong to; null between records. */
+    private @Nullable String record;
+
+    /** The group of that record. */
+    private String group = "";
+
+    private @Nullable ServiceDraft service;
+
+    private MonFile() {}
+
+    /**
+     * What came of it.
+     *
+     * @param config empty where there are errors
+     */
+    public record Read(Optional<MonitorConfig> config, List<Diagnostic> diagnostics) {
+        /** Keeps a copy. */
+        public Read {
+            diagnostics = List.copyOf(diagnostics);
+        }
+    }
+
+    /**
+     * Reads a text.
+     *
+     * @param file as it is called in messages
+     */
+    public static Read read(String file, String text) {
+        MonFile reader = new MonFile();
+        List<String> lines = text.lines().toList();
+        reader.diagnostics.source(file, lines);
+        LogicalLine.of(file, lines).forEach(reader::take);
+        reader.watches.forEach(reader::nameHost);
+        MonitorConfig config =
+                new MonitorConfig(
+                        reader.settings.settings(),
+                        reader.groups,
+                        reader.services.values().stream().map(ServiceDraft::service).toList());
+        CrossChecks.check(config, reader.watches, reader.groupLines, reader.diagnostics);
+        return new Read(
+                reader.diagnostics.hasErrors() ? Optional.empty() : Optional.of(config),
+                reader.diagnostics.all());
+    }
+
+    /** A watch without a hostgroup is one of a host, as Mon has it; traps need no host at all. */
+    private void nameHost(String watched, LogicalLine line) {
+        if (groups.putIfAbsent(watched, List.of(watched)) == null
+                && services.values().stream()
+                        .anyMatch(each -> each.isAsked() && each.name().group().equals(watched))) {
+            diagnostics.notice(
+                    line.position(0),
+                    line.text().length(),
+                    "there is no hostgroup '%s': it is taken for a host".formatted(watched));
+        }
+    }
+
+    private void take(LogicalLine line) {
+        try {
+            if (line.text().isEmpty()) {
+                record = null;
+                service = null;
+            } else {
+                say(line);
+            }
+        } catch (Refusal refusal) {
+            if (refusal.diagnostic() != null) {
+                diagnostics.add(refusal.diagnostic());
+            }
+        }
+    }
+
+    private void say(LogicalLine line) throws Refusal {
+        boolean watching = "watch".equals(record);
+        Matcher variable = VARIABLE.matcher(line.text());
+        if (!watching && variable.matches()) {
+            Entry entry = new Entry(line, variable.group(1), variable.start(2));
+            if (isEffective(known(entry, Scope.VARIABLE))) {
+                settings.take(entry);
+            }
+            return;
+        }
+        Entry entry = Entry.of(line);
+        Optional<Directive> begins = DirectiveTable.find(Scope.RECORD, entry.name());
+        if (begins.isPresent() && !entry.value().isEmpty()) {
+            begin(entry, begins.get());
+        } else if ("hostgroup".equals(record)) {
+            addHosts(entry.line().text());
+        } else if (watching) {
+            watch(entry);
+        } else if (record == null) {
+            throw stray(entry);
+        }
+    }
+
+    /** Mon passes over such lines in silence; what they say would be missing. */
+    private static Refusal stray(Entry entry) {
+        boolean cut =
+                DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()
+                        || DirectiveTable.find(Scope.PERIOD, entry.name()).isPresent();
+        return refusal(
+                entry,
+                "'%s' stands outside of a record".formatted(entry.name()),
+                cut
+                        ? "a blank line has ended the watch before it: take that line away"
+                        : "a line begins with hostgroup, watch, or a variable and '='");
+    }
+
+    private void begin(Entry entry, Directive directive) throws Refusal {
+        record = entry.name();
+        service = null;
+        said(entry, directive);
+        String[] words = entry.value().split("\\s+");
+        if (!words[0].matches(TAG)) {
+            throw entry.refusal(
+                    "'%s' is no name of a group".formatted(words[0]),
+                    "names have letters, digits, '.', '-' and '_'");
+        }
+        group = words[0];
+        if (record.equals("hostgroup")) {
+            groups.put(group, new ArrayList<>());
+            groupLines.put(group, entry.line());
+            addHosts(entry.value().substring(words[0].length()));
+        } else if (record.equals("watch")) {
+            if (watches.putIfAbsent(group, entry.line()) != null) {
+                throw entry.refusal(
+                        "the group '%s' has a watch already".formatted(group),
+                        "put all services of a group into one watch");
+            }
+        }
+    }
+
+    private void addHosts(String text) {
+        for (String host : text.strip().split("\\s+")) {
+            if (!host.isEmpty()) {
+                groups.getOrDefault(group, new ArrayList<>()).add(host);
+            }
+        }
+    }
+
+    private void watch(Entry entry) throws Refusal {
+        if (entry.name().equals("service")) {
+            beginService(entry);
+            return;
+        }
+        ServiceDraft current = service;
+        if (current == null) {
+            throw refusal(
+                    entry,
+                    "'%s' belongs to a service".formatted(entry.name()),
+                    "write 'service NAME' before it");
+        }
+        Matcher environment = ENVIRONMENT.matcher(entry.line().text());
+        if (environment.matches()) {
+            current.environment(
+                    environment.group(1),
+                    environment.group(2),
+                    new Entry(entry.line(), environment.group(1), environment.start(2)));
+        } else if (entry.name().equals("period")) {
+            beginPeriod(entry, current);
+        } else if (current.period().isPresent()) {
+            if (isEffective(known(entry, Scope.PERIOD))) {
+                current.period().get().take(entry, current.intervalMs());
+            }
+        } else if (isEffective(known(entry, Scope.SERVICE))) {
+            current.take(entry);
+        }
+    }
+
+    private void beginService(Entry entry) throws Refusal {
+        String name = entry.value().strip();
+        if (!name.matches(TAG)) {
+            throw entry.refusal(
+                    "'%s' is no name of a service".formatted(name),
+                    "names have letters, digits, '.', '-' and '_'");
+        }
+        ServiceName full = new ServiceName(group, name);
+        ServiceDraft draft = new ServiceDraft(full, entry.position(), settings.defaults());
+        service = draft;
+        if (services.putIfAbsent(full, draft) != null) {
+            throw entry.refusal(
+                    "the group '%s' has a service '%s' already".formatted(group, name),
+                    "give it another name");
+        }
+    }
+
+    private static void beginPeriod(Entry entry, ServiceDraft service) throws Refusal {
+        Matcher label = LABEL.matcher(entry.value());
+        boolean labelled = label.lookingAt();
+        int at = entry.valueAt() + (labelled ? label.end() : 0);
+        TimePeriod when = TimePeriodReader.read(entry.line(), at);
+        String name = labelled ? label.group(1) : entry.value();
+        if (!service.begin(new PeriodDraft(name, when))) {
+            throw entry.refusal(
+                    "the service has a period '%s' already".formatted(name),
+                    "give one of them a label, as in: period SECOND: " + when.text());
+        }
+    }
+
+    /** A directive by the table; where it is not in it, it is refused with the nearest one. */
+    private Directive known(Entry entry, Scope scope) throws Refusal {
+        Optional<Directive> directive = DirectiveTable.find(scope, entry.name());
+        if (directive.isPresent()) {
+            said(entry, directive.get());
+            return directive.get();
+        }
+        if (scope == Scope.PERIOD && DirectiveTable.find(Scope.SERVICE, entry.name()).isPresent()) {
+            throw refusal(
+                    entry,
+                    "'%s' belongs to the service, not to a period".formatted(entry.name()),
+                    "write it before the first period of the service");
+        }
+        if (scope == Scope.SERVICE && DirectiveTable.find(Scope.PERIOD, entry.name()).isPresent()) {
+            throw refusal(
+                    entry,
+                    "'%s' belongs to a period".formatted(entry.name()),
+                    "write a period before it, such as: period wd {Sun-Sat}");
+        }
+        throw refusal(
+                entry,
+                "there is no '%s'".formatted(entry.name()),
+                scope == Scope.VARIABLE
+                        ? DirectiveTable.advice(entry.name(), List.of(scope))
+                        : DirectiveTable.advice(
+                                entry.name(), List.of(Scope.SERVICE, Scope.PERIOD)));
+    }
+
+    /** Tells what the table has to say about a directive without effect. */
+    private void said(Entry entry, Directive directive) throws Refusal {
+        if (directive.status() == Status.REFUSED) {
+            throw refusal(entry, "'%s' is not honoured".formatted(entry.name()), directive.note());
+        }
+        if (directive.status() == Status.ACCEPTED) {
+            diagnostics.notice(
+                    entry.position(),
+                    entry.name().length(),
+                    "'%s' has no effect: %s".formatted(entry.name(), directive.note()));
+        }
+    }
+
+    private static boolean isEffective(Directive directive) {
+        return directive.status().isEffective();
+    }
+
+    /** A refusal that points to the directive. */
+    private static Refusal refusal(Entry entry, String message, String advice) {
+        return new Refusal(
+                new Diagnostic(
+                        Severity.ERROR,
+                        entry.position(),
+                        message,
+                        entry.name().length(),
+                        null,
+                        advice));
+    }
+
+    /** What to say of a service that nobody has described. */
+    static String advice(ServiceName unknown, List<ServiceName> known) {
+        return Suggestions.advice(
+                unknown.toString(), known.stream().map(ServiceName::toString).toList());
+    }
+}

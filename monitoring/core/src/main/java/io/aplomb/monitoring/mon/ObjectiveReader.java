@@ -1,0 +1,81 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.monitoring.model.Service.Objective;
+import java.math.BigDecimal;
+import java.util.Map;
+
+/**
+ * What is expected of a service. Mon has no words for that, but any variable of a service's
+ * environment is one to Mon, too; so the file stays one that Mon reads.
+ */
+final class ObjectiveReader {
+
+    private static final String PREFIX = "APLOMB_";
+    private static final String TARGET = "APLOMB_TARGET";
+    private static final String LAYER = "APLOMB_LAYER";
+    private static final String HOSTS = "APLOMB_HOSTS";
+    private static final BigDecimal PERCENT = BigDecimal.valueOf(100);
+
+    /** The layer of a service that names none, by the begin of its monitor's name. */
+    private static final Map<String, String> LAYERS =
+            Map.ofEntries(
+                    Map.entry("fping", "network"),
+                    Map.entry("ping", "network"),
+                    Map.entry("dns", "network"),
+                    Map.entry("freespace", "storage"),
+                    Map.entry("loadavg", "machine"),
+                    Map.entry("memory", "machine"),
+                    Map.entry("linux-temp", "machine"),
+                    Map.entry("ps", "machine"),
+                    Map.entry("msql-mysql", "database"),
+                    Map.entry("mysql", "database"),
+                    Map.entry("postgresql", "database"));
+
+    private static final String OTHERS = "application";
+
+    private String layer = "";
+    private double target;
+    private int hosts;
+
+    void take(String variable, String value, Entry entry) throws Refusal {
+        switch (variable) {
+            case TARGET -> target = target(value, entry);
+            case LAYER -> layer = value.strip();
+            case HOSTS -> {
+                if (!value.strip().matches("[1-9]\\d{0,4}")) {
+                    throw entry.refusal(
+                            HOSTS + ": '%s' is no number of hosts".formatted(value),
+                            "write how many hosts must do well for the service to be there");
+                }
+                hosts = Integer.parseInt(value.strip());
+            }
+            default -> {
+                if (variable.startsWith(PREFIX)) {
+                    throw entry.refusal(
+                            variable + " is not known",
+                            "there are " + String.join(", ", TARGET, LAYER, HOSTS));
+                }
+            }
+        }
+    }
+
+    private static double target(String value, Entry entry) throws Refusal {
+        String number = value.strip().replace("%", "").strip().replace(',', '.');
+        if (number.matches("\\d{1,2}(\\.\\d{1,9})?")) {
+            double share = new BigDecimal(number).divide(PERCENT).doubleValue();
+            if (share > 0) {
+                return share;
+            }
+        }
+        throw entry.refusal(
+                TARGET + ": '%s' is no availability".formatted(value),
+                "write it in percent, above 0 and below 100, such as 99.9%");
+    }
+
+    Objective objective(String monitor) {
+        String kind = monitor.replaceAll("^aplomb:|^.*/|\\.monitor$", "");
+        return new Objective(
+                layer.isEmpty() ? LAYERS.getOrDefault(kind, OTHERS) : layer, target, hosts);
+    }
+}

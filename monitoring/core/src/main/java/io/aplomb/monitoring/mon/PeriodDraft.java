@@ -1,0 +1,110 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.config.Refusal;
+import io.aplomb.monitoring.model.AlertPeriod;
+import io.aplomb.monitoring.model.AlertPeriod.After;
+import io.aplomb.monitoring.model.AlertPeriod.Alert;
+import io.aplomb.monitoring.model.AlertPeriod.Every;
+import io.aplomb.monitoring.model.AlertPeriod.ExitRange;
+import io.aplomb.monitoring.model.AlertPeriod.News;
+import io.aplomb.monitoring.model.AlertPeriod.Occasion;
+import io.aplomb.monitoring.model.Service.Invocation;
+import io.aplomb.monitoring.model.TimePeriod;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A period while it is read. */
+final class PeriodDraft {
+
+    private final String label;
+    private final TimePeriod when;
+    private final List<Alert> alerts = new ArrayList<>();
+    private Every every = new Every(0, News.SUMMARY);
+    private After after = new After(0, 0);
+    private long upAfterMs;
+    private int limit;
+    private boolean uncoupled;
+    private boolean uncounted;
+    private Optional<ExitRange> exits = Optional.empty();
+
+    PeriodDraft(String label, TimePeriod when) {
+        this.label = label;
+        this.when = when;
+    }
+
+    String label() {
+        return label;
+    }
+
+    /**
+     * Takes a directive of a period.
+     *
+     * @param intervalMs of the service, as far as it is known
+     */
+    void take(Entry entry, long intervalMs) throws Refusal {
+        switch (entry.name()) {
+            case "alertevery" -> every = every(entry);
+            case "alertafter" -> after = after(entry, intervalMs);
+            case "upalertafter" -> upAfterMs = entry.timeMs();
+            case "numalerts" -> limit = entry.number();
+            case "no_comp_alerts" -> uncoupled = true;
+            case "alerts_dont_count" -> uncounted = true;
+            case "alertexitrange" -> exits = Optional.of(entry.exits(entry.value().strip()));
+            default -> alerts.add(alert(entry));
+        }
+    }
+
+    private static Alert alert(Entry entry) throws Refusal {
+        Occasion occasion =
+                Arrays.stream(Occasion.values())
+                        .filter(each -> each.keyword().equals(entry.name()))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalStateException(entry.name()));
+        Invocation invocation = entry.withoutExitOption().invocation();
+        return new Alert(occasion, entry.exitOption(), invocation);
+    }
+
+    private static Every every(Entry entry) throws Refusal {
+        String[] words = entry.value().strip().split("\\s+");
+        String unless = words.length > 1 ? words[1].toLowerCase(Locale.ROOT) : "summary";
+        News news =
+                switch (unless) {
+                    case "summary" -> News.SUMMARY;
+                    case "observe_detail" -> News.DETAIL;
+                    case "ignore_summary" -> News.RECOVERY;
+                    case "strict" -> News.NOTHING;
+                    default ->
+                            throw entry.refusal(
+                                    "alertevery: '%s' is not known".formatted(words[1]),
+                                    "behind the time may stand observe_detail, ignore_summary or"
+                                            + " strict");
+                };
+        return new Every(entry.timeMs(words[0]), news);
+    }
+
+    private static After after(Entry entry, long intervalMs) throws Refusal {
+        String[] words = entry.value().strip().split("\\s+");
+        boolean counted = words[0].matches("\\d{1,6}");
+        if (words.length > (counted ? 2 : 1)) {
+            throw entry.refusal(
+                    "alertafter: this is too much", "write a number, a time, or both: 3 30m");
+        }
+        int failures = counted ? Integer.parseInt(words[0]) : 0;
+        long ms = !counted ? entry.timeMs(words[0]) : words.length > 1 ? entry.timeMs(words[1]) : 0;
+        if (counted && ms > 0 && (failures - 1) * intervalMs >= ms) {
+            throw entry.refusal(
+                    "alertafter: %d failures never fall into that time".formatted(failures),
+                    "the interval is %d s: allow more than %d s"
+                            .formatted(intervalMs / 1000, (failures - 1) * intervalMs / 1000));
+        }
+        return new After(failures, ms);
+    }
+
+    AlertPeriod period() {
+        return new AlertPeriod(
+                label, when, alerts, every, after, upAfterMs, limit, uncoupled, uncounted, exits);
+    }
+}

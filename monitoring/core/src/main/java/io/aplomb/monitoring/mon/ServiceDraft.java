@@ -1,0 +1,171 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.monitoring.model.AlertPeriod;
+import io.aplomb.monitoring.model.Dependency;
+import io.aplomb.monitoring.model.Service;
+import io.aplomb.monitoring.model.Service.Invocation;
+import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Objective;
+import io.aplomb.monitoring.model.Service.Rhythm;
+import io.aplomb.monitoring.model.ServiceName;
+import io.aplomb.monitoring.model.TimePeriod;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A service while it is read. */
+final class ServiceDraft {
+
+    private final ServiceName name;
+    private final SourcePosition position;
+    private final Map<String, String> environment = new LinkedHashMap<>();
+    private final Set<String> excludedHosts = new LinkedHashSet<>();
+    private final List<PeriodDraft> periods = new ArrayList<>();
+    private final ObjectiveReader objective = new ObjectiveReader();
+    private String description = "";
+    private @Nullable Invocation monitor;
+    private @Nullable Invocation redistribute;
+    private long intervalMs;
+    private long failureIntervalMs;
+    private long skewMs;
+    private long trapTimeoutMs;
+    private long trapDurationMs;
+    private boolean allowEmptyGroup;
+    private boolean unackSummary;
+    private TimePeriod excluded = TimePeriod.NEVER;
+    private String dependencyBehaviour;
+    private long memoryMs;
+    private @Nullable Dependency depend;
+    private @Nullable Dependency alertDepend;
+    private @Nullable Dependency monitorDepend;
+    private @Nullable Dependency hostDepend;
+
+    /**
+     * @param defaults that the global variables set
+     */
+    ServiceDraft(ServiceName name, SourcePosition position, Defaults defaults) {
+        this.name = name;
+        this.position = position;
+        this.dependencyBehaviour = defaults.dependencyBehaviour();
+        this.memoryMs = defaults.memoryMs();
+        this.unackSummary = defaults.unackSummary();
+    }
+
+    /** What services have that do not say otherwise. */
+    record Defaults(String dependencyBehaviour, long memoryMs, boolean unackSummary) {}
+
+    ServiceName name() {
+        return name;
+    }
+
+    /** Takes {@code NAME=value}. */
+    void environment(String variable, String value, Entry entry) throws Refusal {
+        environment.put(variable, value);
+        objective.take(variable, value, entry);
+    }
+
+    /** Takes a directive that stands before the periods. */
+    void take(Entry entry) throws Refusal {
+        switch (entry.name()) {
+            case "interval" -> intervalMs = entry.timeMs();
+            case "failure_interval" -> failureIntervalMs = entry.timeMs();
+            case "traptimeout" -> trapTimeoutMs = entry.timeMs();
+            case "trapduration" -> trapDurationMs = entry.timeMs();
+            case "randskew" -> skewMs = entry.timeMs();
+            case "monitor" -> monitor = entry.invocation();
+            case "redistribute" -> redistribute = entry.invocation();
+            case "allow_empty_group" -> allowEmptyGroup = true;
+            case "description" -> description = entry.value().strip();
+            case "unack_summary" -> unackSummary = entry.flag();
+            case "exclude_hosts" -> entry.words().forEach(host -> excludedHosts.add(host.text()));
+            case "exclude_period" ->
+                    excluded = TimePeriodReader.read(entry.line(), entry.valueAt());
+            case "dep_behavior" -> dependencyBehaviour = behaviour(entry);
+            case "dep_memory" -> memoryMs = entry.timeMs();
+            case "depend" -> depend = dependency(entry);
+            case "alertdepend" -> alertDepend = dependency(entry);
+            case "monitordepend" -> monitorDepend = dependency(entry);
+            case "hostdepend" -> hostDepend = dependency(entry);
+            default -> throw new IllegalStateException("not handled: " + entry.name());
+        }
+    }
+
+    /** {@code a}, {@code m} or {@code hm}. */
+    static String behaviour(Entry entry) throws Refusal {
+        String value = entry.value().strip();
+        if (!value.equals("a") && !value.equals("m") && !value.equals("hm")) {
+            throw entry.refusal(
+                    "dep_behavior: '%s' is not known".formatted(value),
+                    "a holds alerts back, m the monitor, hm the hosts that fail");
+        }
+        return value;
+    }
+
+    private Dependency dependency(Entry entry) throws Refusal {
+        return DependencyReader.read(entry.line(), entry.valueAt(), name.group());
+    }
+
+    /** Begins a period; false where its label is taken. */
+    boolean begin(PeriodDraft period) {
+        boolean taken = periods.stream().anyMatch(each -> each.label().equals(period.label()));
+        periods.add(period);
+        return !taken;
+    }
+
+    /** The period that directives belong to now. */
+    Optional<PeriodDraft> period() {
+        return periods.isEmpty() ? Optional.empty() : Optional.of(periods.getLast());
+    }
+
+    boolean isAsked() {
+        return monitor != null;
+    }
+
+    long intervalMs() {
+        return intervalMs;
+    }
+
+    private Needs needs() {
+        return new Needs(
+                dependency("a", alertDepend),
+                dependency("m", monitorDepend),
+                dependency("hm", hostDepend),
+                memoryMs);
+    }
+
+    /** The plain one comes first where it has that behaviour. */
+    private Optional<Dependency> dependency(String behaviour, @Nullable Dependency own) {
+        return Optional.ofNullable(
+                depend != null && dependencyBehaviour.equals(behaviour) ? depend : own);
+    }
+
+    Service service() {
+        List<AlertPeriod> all = periods.stream().map(PeriodDraft::period).toList();
+        return new Service(
+                name,
+                position,
+                description,
+                environment,
+                Optional.ofNullable(monitor),
+                new Rhythm(intervalMs, failureIntervalMs, skewMs, trapTimeoutMs, trapDurationMs),
+                excludedHosts,
+                allowEmptyGroup,
+                excluded,
+                needs(),
+                unackSummary,
+                Optional.ofNullable(redistribute),
+                all,
+                objective(monitor));
+    }
+
+    private Objective objective(@Nullable Invocation monitor) {
+        return objective.objective(monitor == null ? "" : monitor.program());
+    }
+}

@@ -1,0 +1,165 @@
+package io.aplomb.monitoring.mon;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.config.Refusal;
+import io.aplomb.monitoring.model.TimePeriod;
+import io.aplomb.monitoring.model.TimePeriod.Part;
+import io.aplomb.monitoring.model.TimePeriod.Range;
+import io.aplomb.monitoring.model.TimePeriod.Scale;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the times of Perl's Time::Period, of which periods are made. */
+final class TimePeriodReader {
+
+    private static final Pattern SCALE = Pattern.compile("\\s*([a-z]*)\\s*\\{([^{}]*)\\}\\s*");
+    private static final Pattern HOUR = Pattern.compile("(\\d{1,2})(am|pm|noon)");
+    private static final List<String> MONTHS =
+            List.of(
+                    "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov",
+                    "dec");
+    private static final List<String> DAYS = List.of("su", "mo", "tu", "we", "th", "fr", "sa");
+    private static final String EXAMPLE = "write it as in: wd {Mon-Fri} hr {9am-4pm}";
+    private static final int NOON = 12;
+    private static final int CENTURY = 100;
+    private static final int THIS_CENTURY = 2000;
+    private static final int FIRST_YEAR = 1970;
+
+    private final LogicalLine line;
+    private final int from;
+
+    private TimePeriodReader(LogicalLine line, int from) {
+        this.line = line;
+        this.from = from;
+    }
+
+    /**
+     * Reads the rest of a line.
+     *
+     * @throws Refusal where Mon would call it malformed
+     */
+    static TimePeriod read(LogicalLine line, int from) throws Refusal {
+        return new TimePeriodReader(line, from).read();
+    }
+
+    private TimePeriod read() throws Refusal {
+        String written = line.text().substring(from);
+        String text = written.toLowerCase(Locale.ROOT);
+        if (text.isBlank()) {
+            return TimePeriod.ALWAYS;
+        }
+        if (text.strip().equals("none")) {
+            return TimePeriod.NEVER;
+        }
+        List<Part> parts = new ArrayList<>();
+        int begin = 0;
+        while (begin <= text.length()) {
+            int comma = text.indexOf(',', begin);
+            int end = comma < 0 ? text.length() : comma;
+            parts.add(part(text.substring(begin, end), begin));
+            begin = end + 1;
+        }
+        return new TimePeriod(written, parts);
+    }
+
+    private Part part(String text, int offset) throws Refusal {
+        Map<Scale, List<Range>> ranges = new EnumMap<>(Scale.class);
+        Matcher matcher = SCALE.matcher(text);
+        int at = 0;
+        while (at < text.length() || ranges.isEmpty()) {
+            if (!matcher.find(at) || matcher.start() != at) {
+                throw refusal(offset + at, "this is no time period", EXAMPLE);
+            }
+            String name = matcher.group(1);
+            int nameAt = offset + matcher.start(1);
+            Scale scale =
+                    Arrays.stream(Scale.values())
+                            .filter(each -> each.isCalled(name))
+                            .findFirst()
+                            .orElseThrow(
+                                    () ->
+                                            refusal(
+                                                    nameAt,
+                                                    "'%s' is no scale of time".formatted(name),
+                                                    "scales are yr, mo, wk, yd, md, wd, hr, min"
+                                                            + " and sec"));
+            ranges.computeIfAbsent(scale, _ -> new ArrayList<>())
+                    .addAll(ranges(scale, matcher.group(2), offset + matcher.start(2)));
+            at = matcher.end();
+        }
+        return new Part(ranges);
+    }
+
+    private List<Range> ranges(Scale scale, String text, int offset) throws Refusal {
+        List<Range> ranges = new ArrayList<>();
+        String joined = text.replaceAll("\\s*-\\s*", "-").strip();
+        for (String each : joined.isEmpty() ? new String[0] : joined.split("\\s+")) {
+            int dash = each.indexOf('-');
+            int first = number(scale, dash < 0 ? each : each.substring(0, dash), offset);
+            int last = dash < 0 ? first : number(scale, each.substring(dash + 1), offset);
+            boolean swapped = scale == Scale.YEAR && first > last;
+            ranges.add(swapped ? new Range(last, first) : new Range(first, last));
+        }
+        return ranges;
+    }
+
+    private int number(Scale scale, String word, int offset) throws Refusal {
+        Optional<Integer> number =
+                switch (scale) {
+                    case MONTH -> named(word, MONTHS);
+                    case DAY_OF_WEEK -> named(word, DAYS);
+                    case HOUR -> hour(word);
+                    case YEAR -> year(word);
+                    default -> Optional.empty();
+                };
+        int value = number.or(() -> plain(word)).orElse(-1);
+        if (value < scale.first() || value > scale.last()) {
+            throw refusal(
+                    offset,
+                    "'%s' is no value of %s".formatted(word, scale.code()),
+                    "it goes from %d to %d".formatted(scale.first(), scale.last()));
+        }
+        return value;
+    }
+
+    private static Optional<Integer> plain(String word) {
+        return word.matches("\\d{1,4}") ? Optional.of(Integer.valueOf(word)) : Optional.empty();
+    }
+
+    /** By its first letters; more of them do no harm. */
+    private static Optional<Integer> named(String word, List<String> names) {
+        return names.stream()
+                .filter(word::startsWith)
+                .findFirst()
+                .map(name -> names.indexOf(name) + 1);
+    }
+
+    private static Optional<Integer> hour(String word) {
+        Matcher matcher = HOUR.matcher(word);
+        if (!matcher.matches()) {
+            return Optional.empty();
+        }
+        int hour = Integer.parseInt(matcher.group(1));
+        if (hour < 1 || hour > NOON) {
+            return Optional.of(-1);
+        }
+        return Optional.of(hour % NOON + (matcher.group(2).equals("am") ? 0 : NOON));
+    }
+
+    private static Optional<Integer> year(String word) {
+        return plain(word)
+                .map(year -> year < CENTURY ? THIS_CENTURY + year : year < FIRST_YEAR ? -1 : year);
+    }
+
+    private Refusal refusal(int offset, String message, String advice) {
+        return new Refusal(
+                Diagnostic.error(line.position(from + offset), message).suggesting(advice));
+    }
+}

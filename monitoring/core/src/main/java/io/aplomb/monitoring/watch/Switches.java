@@ -1,0 +1,78 @@
+package io.aplomb.monitoring.watch;
+
+import io.aplomb.monitoring.model.MonitorConfig;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What people have switched off. */
+final class Switches {
+
+    private final MonitorConfig config;
+    private final Set<String> hosts;
+    private final Set<String> watches;
+    private boolean running = true;
+
+    Switches(MonitorConfig config, Memory memory) {
+        this.config = config;
+        this.hosts = new TreeSet<>(memory.disabledHosts());
+        this.watches = new TreeSet<>(memory.disabledWatches());
+        this.hosts.retainAll(config.groups().values().stream().flatMap(List::stream).toList());
+        this.watches.retainAll(config.groups().keySet());
+    }
+
+    Set<String> hosts() {
+        return hosts;
+    }
+
+    Set<String> watches() {
+        return watches;
+    }
+
+    boolean isRunning() {
+        return running;
+    }
+
+    void run(boolean wanted) {
+        running = wanted;
+    }
+
+    boolean isDisabled(Live live) {
+        return live.disabled || watches.contains(live.service.name().group());
+    }
+
+    /** Those of a group that are not switched off. */
+    List<String> hosts(String group) {
+        return config.hosts(group).stream().filter(host -> !hosts.contains(host)).toList();
+    }
+
+    /** Whether there is such a group. */
+    boolean enableWatch(String group, boolean enabled) {
+        boolean known =
+                config.services().stream().anyMatch(each -> each.name().group().equals(group));
+        if (enabled) {
+            watches.remove(group);
+        } else if (known) {
+            watches.add(group);
+        }
+        return known;
+    }
+
+    /** Whether there is such a host. A group that has no other one goes with it. */
+    boolean enableHost(String host, boolean enabled) {
+        boolean known = false;
+        for (String group : config.groups().keySet()) {
+            List<String> members = config.hosts(group);
+            known |= members.contains(host);
+            if (members.equals(List.of(host))) {
+                boolean _ = enableWatch(group, enabled);
+            }
+        }
+        if (enabled) {
+            hosts.remove(host);
+        } else if (known) {
+            hosts.add(host);
+        }
+        return known;
+    }
+}

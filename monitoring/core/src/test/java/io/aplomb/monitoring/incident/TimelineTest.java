@@ -1,0 +1,260 @@
+package io.aplomb.monitoring.incident;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.event.Event;
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.Figure;
+import io.aplomb.api.event.Moment;
+import io.aplomb.monitoring.incident.Timeline.Entry;
+import io.aplomb.monitoring.incident.Timeline.Outage;
+import io.aplomb.monitoring.incident.Timeline.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+class TimelineTest {
+
+    private static final long NS_PER_MS = 1_000_000;
+    private static final long BEGIN_MS = 1_800_000_000_000L;
+    private static final String URL = "http://10.0.0.100/";
+
+    private final List<Event> events = new ArrayList<>();
+
+    /** At a millisecond after the begin; machines of the same kernel, as in a lab. */
+    private void at(long ms, String node, String component, EventKind kind, String subject) {
+        at(ms, node, component, kind, subject, Map.of());
+    }
+
+    private void at(
+            long ms,
+            String node,
+            String component,
+            EventKind kind,
+            String subject,
+            Map<Figure, Long> figures) {
+        Moment moment = new Moment(BEGIN_MS + ms, ms * NS_PER_MS, "kernel");
+        events.add(new Event(moment, node, component, kind, subject, "", figures));
+    }
+
+    private Timeline only() {
+        List<Timeline> all = Timeline.of(events);
+        assertThat(all).hasSize(1);
+        return all.getFirst();
+    }
+
+    private static List<String> phases(Timeline timeline) {
+        return timeline.steps().stream()
+                .map(
+                        step ->
+                                "%s %d %d"
+                                        .formatted(
+                                                step.phase(),
+                                                step.atNs() / NS_PER_MS,
+                                                step.costNs() / NS_PER_MS))
+                .toList();
+    }
+
+    @Test
+    void ownerThatDies_costsItsSilenceAndTheTakeover() {
+        at(1_000, "client", "probe", EventKind.ANSWERS_STOPPED, URL);
+        Map<Figure, Long> silence = Map.of(Figure.SILENT_MS, 310L);
+        at(1_300, "lb2", "vrrp", EventKind.MASTER_LOST, "VI_1", silence);
+        at(1_302, "lb2", "vrrp", EventKind.ADDRESS_HELD, "VI_1");
+        Map<Figure, Long> outage = Map.of(Figure.OUTAGE_MS, 305L);
+        at(1_305, "client", "probe", EventKind.ANSWERS_BACK, URL, outage);
+
+        Timeline told = only();
+
+        assertThat(told.orderly()).isFalse();
+        assertThat(told.goesOn()).isFalse();
+        assertThat(told.beginMs()).as("the last word").isEqualTo(BEGIN_MS + 990);
+        assertThat(phases(told))
+                .containsExactly("CAUSE 0 0", "DETECTION 310 310", "ADDRESS 312 2", "ANSWER 315 3");
+        assertThat(told.outage())
+                .contains(new Outage(EventKind.ANSWERS_STOPPED, URL, OptionalLong.of(305)));
+    }
+
+    @Test
+    void ownerThatResigns_isAnOrderlyChange() {
+        at(0, "client", "probe", EventKind.PROBE_STARTED, URL);
+        at(60_000, "lb1", "vrrp", EventKind.PROCESS_STOPPED, "aplomb vrrp");
+        at(60_001, "lb2", "vrrp", EventKind.MASTER_RESIGNED, "VI_1");
+        at(60_002, "lb2", "vrrp", EventKind.ADDRESS_HELD, "VI_1");
+
+        Timeline told = only();
+
+        assertThat(told.orderly()).isTrue();
+        assertThat(told.untroubled()).containsExactly(URL);
+        assertThat(told.outages())
+                .containsExactly(new Outage(EventKind.MASTER_RESIGNED, "VI_1", OptionalLong.of(1)));
+    }
+
+    @Test
+    void whatSomebodyDid_isTheCauseAndTheBegin() {
+        at(0, "lab", "lab", EventKind.ACT, "web1 is killed");
+        at(5, "lb1", "proxy", EventKind.SERVER_FAILING, "app/web1");
+        at(900, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
+        at(2_000, "lab", "lab", EventKind.ACT, "web1 is started");
+        at(3_000, "lb1", "proxy", EventKind.SERVER_UP, "app/web1");
+
+        List<Timeline> all = Timeline.of(events);
+
+        assertThat(all).hasSize(2);
+        assertThat(phases(all.getFirst())).containsExactly("CAUSE 0 0", "DETECTION 900 900");
+        assertThat(all.getFirst().absences().getFirst().backMs()).hasValue(2_100);
+        assertThat(phases(all.getLast())).containsExactly("CAUSE 0 0");
+    }
+
+    @Test
+    void questionUnderWay_whenSomebodyDidIt_failsByIt() {
+        at(0, "client", "probe", EventKind.PROBE_STARTED, URL);
+        at(9_990, "client", "probe", EventKind.ANSWERS_STOPPED, URL);
+        at(10_000, "lab", "lab", EventKind.ACT, "lb1 is killed");
+        Map<Figure, Long> outage = Map.of(Figure.OUTAGE_MS, 310L);
+        at(10_300, "client", "probe", EventKind.ANSWERS_BACK, URL, outage);
+
+        assertThat(phases(only())).containsExactly("CAUSE 0 0", "ANSWER 300 300");
+        assertThat(only().outage())
+                .contains(new Outage(EventKind.ANSWERS_STOPPED, URL, OptionalLong.of(310)));
+    }
+
+    @Test
+    void ordinaryEvents_makeNoIncident() {
+        at(0, "lb1", "proxy", EventKind.PROCESS_STARTED, "aplomb proxy");
+        at(10, "lb1", "vrrp", EventKind.ADDRESS_HELD, "VI_1");
+        at(20, "n1", "cluster", EventKind.NODE_UP, "n1");
+        at(30, "n1", "cluster", EventKind.LEADER, "n1");
+        at(40, "n1", "cluster", EventKind.OPERATION_BEGUN, "web");
+        at(50, "n1", "cluster", EventKind.OPERATION_DONE, "web");
+        at(60, "lb1", "proxy", EventKind.SERVER_FAILING, "app/web1");
+        assertThat(Timeline.of(events)).isEmpty();
+    }
+
+    @Test
+    void outage_thatLastsLong_belongsToItsBeginAndNotToWhatIsNear() {
+        at(0, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
+        at(1, "lb1", "proxy", EventKind.NO_SERVER, "app");
+        assertThat(only().goesOn()).isTrue();
+
+        at(3_600_000, "lb2", "vrrp", EventKind.MASTER_LOST, "VI_1");
+        at(3_601_000, "lb1", "proxy", EventKind.SERVERS_BACK, "app");
+        List<Timeline> all = Timeline.of(events);
+
+        assertThat(all).hasSize(2);
+        assertThat(all.getFirst().goesOn()).isFalse();
+        assertThat(all.getFirst().outages())
+                .containsExactly(
+                        new Outage(EventKind.NO_SERVER, "app", OptionalLong.of(3_600_999)));
+    }
+
+    @Test
+    void news_ofSeveralNodesAboutOneDecision_isOne() {
+        for (String node : List.of("n1", "n2")) {
+            Map<Figure, Long> agreed = Map.of(Figure.AGREED_MS, BEGIN_MS + 5);
+            at(node.equals("n1") ? 7 : 6, node, "cluster", EventKind.NODE_LOST, "n3", agreed);
+        }
+        assertThat(only().entries()).hasSize(1);
+        assertThat(only().entries().getFirst().event().node()).isEqualTo("n2");
+    }
+
+    /** A node that has lost its lease by the failure of another one leaves in order, too. */
+    @Test
+    void whatHappensAfterTheFailureWasNoticed_isNotItsCause() {
+        at(200, "n2", "cluster", EventKind.PEER_LOST, "n1", Map.of(Figure.SILENT_MS, 200L));
+        at(3_000, "n2", "cluster", EventKind.NODE_LEFT, "n2");
+        assertThat(only().orderly()).isFalse();
+        assertThat(phases(only())).containsExactly("CAUSE 0 0", "DETECTION 200 200");
+        assertThat(only().steps().getFirst().event().subject()).isEqualTo("n1");
+    }
+
+    @Test
+    void requests_aroundAnIncident_areSummedUp() {
+        at(0, "lb1", "proxy", EventKind.REQUESTS_SAVED, "app", Map.of(Figure.RETRIED, 4L));
+        at(1_000, "lb1", "proxy", EventKind.SERVER_DOWN, "app/web1");
+        at(1_100, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Figure.FAILED, 1L));
+        at(60_000, "lb1", "proxy", EventKind.REQUESTS_LOST, "app", Map.of(Figure.FAILED, 9L));
+        assertThat(only().requests()).isEqualTo(Map.of(Figure.RETRIED, 4L, Figure.FAILED, 1L));
+    }
+
+    /** The wall clock of the second machine is set right by ten seconds in between. */
+    @Test
+    void clockThatIsSet_doesNotChangeTheOrderOfAMachine() {
+        for (int i = 0; i < 10; i++) {
+            long wallMs = BEGIN_MS + 100L * i - (i < 5 ? 0 : 10_000);
+            Moment moment = new Moment(wallMs, 100L * i * NS_PER_MS, "other");
+            String subject = "n" + i;
+            events.add(
+                    new Event(moment, "n1", "cluster", EventKind.NODE_LOST, subject, "", Map.of()));
+        }
+        assertThat(only().entries().stream().map(entry -> entry.event().subject()))
+                .containsExactly("n0", "n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8", "n9");
+    }
+
+    @Test
+    void anyHistory_isToldTheSameInWhateverOrderItComes() {
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            List<Event> history = history(random);
+            List<Timeline> told = Timeline.of(history);
+            told.forEach(TimelineTest::isWhole);
+
+            List<Event> twice = new ArrayList<>(history);
+            twice.addAll(history.subList(0, history.size() / 2));
+            Collections.shuffle(twice, random);
+            assertThat(Timeline.of(twice).equals(told)).as("seed %d", seed).isTrue();
+        }
+    }
+
+    private static List<Event> history(Random random) {
+        EventKind[] kinds = EventKind.values();
+        List<Event> history = new ArrayList<>();
+        long ns = 0;
+        for (int i = 0; i < 60; i++) {
+            ns += (long) (Math.pow(10, 3 + 7.5 * random.nextDouble()));
+            int kernel = random.nextInt(3);
+            long skewMs = random.nextInt(3);
+            Moment moment =
+                    new Moment(
+                            BEGIN_MS + ns / NS_PER_MS + skewMs,
+                            ns + kernel * 5_000_000_000L,
+                            "kernel" + kernel);
+            EventKind kind = kinds[random.nextInt(kinds.length)];
+            Map<Figure, Long> figures =
+                    random.nextInt(4) == 0
+                            ? Map.of(Figure.SILENT_MS, (long) random.nextInt(2_000))
+                            : Map.of();
+            String subject = "s" + random.nextInt(3);
+            history.add(new Event(moment, "n" + kernel, "vrrp", kind, subject, "", figures));
+        }
+        return history;
+    }
+
+    /** It has a begin, and an end or says that it goes on; nothing runs backwards. */
+    private static void isWhole(Timeline told) {
+        assertThat(told.entries()).isNotEmpty();
+        long beforeNs = Long.MIN_VALUE;
+        Map<String, Long> ofKernel = new HashMap<>();
+        for (Entry entry : told.entries()) {
+            assertThat(entry.atNs()).isGreaterThanOrEqualTo(beforeNs);
+            beforeNs = entry.atNs();
+            Moment moment = entry.event().at();
+            Long before = ofKernel.put(moment.boot(), moment.monotonicNs());
+            assertThat(moment.monotonicNs()).isGreaterThanOrEqualTo(before == null ? 0 : before);
+        }
+        long sumNs = 0;
+        for (Step step : told.steps()) {
+            assertThat(step.costNs()).isNotNegative();
+            sumNs += step.costNs();
+            assertThat(step.atNs()).isEqualTo(sumNs);
+        }
+        if (told.goesOn()) {
+            assertThat(told.outages()).anyMatch(outage -> outage.ms().isEmpty());
+        }
+    }
+}

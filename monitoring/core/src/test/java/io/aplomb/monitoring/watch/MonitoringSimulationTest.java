@@ -1,0 +1,105 @@
+package io.aplomb.monitoring.watch;
+
+import static io.aplomb.monitoring.watch.VirtualMon.DAY;
+import static io.aplomb.monitoring.watch.VirtualMon.HOUR;
+import static io.aplomb.monitoring.watch.VirtualMon.MINUTE;
+import static io.aplomb.monitoring.watch.VirtualMon.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.monitoring.model.ServiceName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Weeks in which things break, are mended, and the monitoring itself is started anew. */
+final class MonitoringSimulationTest {
+
+    private static final ServiceName DATABASE = new ServiceName("db", "sql");
+
+    private static final String PLATFORM =
+            """
+            hostgroup db db1 db2
+
+            watch db
+              service sql
+                interval 30s
+                failure_interval 10s
+                randskew 5s
+                monitor mysql.monitor
+                period
+                  alertevery 1h
+                  alertafter 2
+                  alert down.alert
+                  upalert up.alert
+            """;
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void weeks_withFailuresOfAnyLength_areMeasuredAndTold(long seed) {
+        Random random = new Random(seed);
+        VirtualMon mon = new VirtualMon(PLATFORM, seed);
+        long downMs = 0;
+        long atMs = 0;
+        int outages = 0;
+        while (atMs < 7L * DAY) {
+            long wellMs = 10 * MINUTE + random.nextLong(12 * HOUR);
+            long brokenMs = MINUTE + random.nextLong(3 * HOUR);
+            atMs += wellMs;
+            mon.passUntil(atMs);
+            mon.failing.put(DATABASE, "db1");
+            if (random.nextInt(4) == 0) {
+                mon.restart();
+            }
+            atMs += brokenMs;
+            mon.passUntil(atMs);
+            mon.failing.clear();
+            downMs += brokenMs;
+            outages++;
+        }
+        mon.pass(MINUTE);
+
+        assertThat(measuredDownMs(mon))
+                .as("seed %d", seed)
+                .isCloseTo(downMs, org.assertj.core.data.Offset.offset(outages * 35L * SECOND));
+        List<String> kinds = mon.told().stream().map(Effect.Tell::kind).toList();
+        assertThat(kinds.stream().filter("up"::equals).count()).isEqualTo(outages);
+        assertThat(kinds.getFirst()).isEqualTo("failure");
+        assertThat(String.join(" ", kinds)).doesNotContain("up up");
+        assertThat(pausesMs(mon)).allMatch(ms -> ms >= HOUR);
+    }
+
+    private static long measuredDownMs(VirtualMon mon) {
+        long sum = 0;
+        long sinceMs = -1;
+        for (VirtualMon.Happened each : mon.happened) {
+            if (each.effect() instanceof Effect.Measured measured) {
+                boolean down = measured.presence() == Presence.DOWN;
+                if (down && sinceMs < 0) {
+                    sinceMs = each.atMs();
+                } else if (!down && sinceMs >= 0) {
+                    sum += each.atMs() - sinceMs;
+                    sinceMs = -1;
+                }
+            }
+        }
+        return sum;
+    }
+
+    /** Between alerts of one failure. */
+    private static List<Long> pausesMs(VirtualMon mon) {
+        List<Long> pauses = new ArrayList<>();
+        long lastMs = -1;
+        for (VirtualMon.Happened each : mon.happened) {
+            if (each.effect() instanceof Effect.Tell tell) {
+                boolean failure = tell.kind().equals("failure");
+                if (failure && lastMs >= 0) {
+                    pauses.add(each.atMs() - lastMs);
+                }
+                lastMs = failure ? each.atMs() : -1;
+            }
+        }
+        return pauses;
+    }
+}

@@ -1,0 +1,70 @@
+package io.aplomb.monitoring.cli;
+
+import io.aplomb.base.Diagnostic;
+import io.aplomb.base.Severity;
+import io.aplomb.monitoring.cli.MonOptions.UsageException;
+import io.aplomb.monitoring.model.MonitorConfig;
+import io.aplomb.monitoring.mon.MonFile;
+import io.aplomb.monitoring.node.MonitorNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads the configuration: at the start, for a check, and again at each reload. */
+final class MonLoader {
+
+    private final Path file;
+    private final MonOverrides overrides;
+
+    MonLoader(Path file, MonOverrides overrides) {
+        this.file = file;
+        this.overrides = overrides;
+    }
+
+    /**
+     * What was read.
+     *
+     * @param config empty where there are errors
+     */
+    record Loaded(Optional<MonitorConfig> config, List<Diagnostic> findings) {
+        Loaded {
+            findings = List.copyOf(findings);
+        }
+
+        /** For people; empty where there is nothing to say. */
+        String text() {
+            return findings.stream().map(Diagnostic::render).collect(Collectors.joining("\n"));
+        }
+    }
+
+    /**
+     * Reads it, and looks whether all programs are there that it names.
+     *
+     * @throws IOException where there is no such file
+     */
+    Loaded load() throws IOException, UsageException {
+        return load(Files.readAllBytes(file));
+    }
+
+    /** The same as if these octets were in the file. */
+    Loaded load(byte[] octets) throws UsageException {
+        String text = new String(octets, StandardCharsets.UTF_8);
+        MonFile.Read read = MonFile.read(file.toString(), text);
+        List<Diagnostic> findings = new ArrayList<>(read.diagnostics());
+        if (read.config().isEmpty()) {
+            return new Loaded(Optional.empty(), findings);
+        }
+        MonitorConfig config = overrides.on(read.config().get());
+        List<String> lines = text.lines().toList();
+        for (Diagnostic found : MonitorNode.check(config)) {
+            findings.add(found.excerpting(lines.get(found.position().line() - 1), found.width()));
+        }
+        boolean refused = findings.stream().anyMatch(each -> each.severity() == Severity.ERROR);
+        return new Loaded(refused ? Optional.empty() : Optional.of(config), findings);
+    }
+}

@@ -1,0 +1,183 @@
+package io.aplomb.monitoring.cli;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.host.control.Desk;
+import io.aplomb.host.events.EventJournal;
+import io.aplomb.host.logging.Logging;
+import io.aplomb.host.logging.Syslog;
+import io.aplomb.host.process.Daemon;
+import io.aplomb.host.process.PidFile;
+import io.aplomb.host.process.ProcessSignals;
+import io.aplomb.host.process.ProgramVersion;
+import io.aplomb.monitoring.cli.MonOptions.Option;
+import io.aplomb.monitoring.cli.MonOptions.UsageException;
+import io.aplomb.monitoring.model.MonitorConfig;
+import io.aplomb.monitoring.node.MonitorFiles;
+import io.aplomb.monitoring.node.MonitorNode;
+import io.aplomb.monitoring.watch.Input;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One run of {@code aplomb mon}, from its words to its exit code: 0 for a check that found the
+ * configuration valid and for every orderly end, 1 for everything else. Blocks the calling thread.
+ */
+public final class MonRun {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
+    private static final String NAME = "aplomb mon";
+    private static final String USUAL_FILE = "/etc/mon/mon.cf";
+    private static final int OK = 0;
+    private static final int FAILED = 1;
+
+    private final Map<String, String> environment;
+    private final Supplier<ProcessSignals> signals;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    /**
+     * @param signals takes over the signals of the process, called once, before anything is opened
+     */
+    public MonRun(
+            Map<String, String> environment,
+            Supplier<ProcessSignals> signals,
+            PrintStream out,
+            PrintStream err) {
+        this.environment = Map.copyOf(environment);
+        this.signals = signals;
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Does what the words after {@code aplomb mon} say. */
+    public int run(List<String> words) {
+        try {
+            MonOptions options = MonOptions.parse(words);
+            if (options.has(Option.HELP)) {
+                out.println(MonUsage.text());
+                return OK;
+            }
+            if (options.has(Option.VERSION)) {
+                out.println("aplomb " + ProgramVersion.number());
+                return OK;
+            }
+            return run(options);
+        } catch (UsageException wrong) {
+            err.println(NAME + ": " + wrong.getMessage());
+            err.println("aplomb mon --help tells more");
+            return FAILED;
+        } catch (IOException refused) {
+            err.println(NAME + ": " + refused);
+            return FAILED;
+        } catch (InterruptedException asked) {
+            Thread.currentThread().interrupt();
+            return FAILED;
+        }
+    }
+
+    private int run(MonOptions options) throws IOException, UsageException, InterruptedException {
+        Path file = Path.of(options.text(Option.FILE).orElse(USUAL_FILE)).toAbsolutePath();
+        Optional<Daemon.Child> child = Daemon.child(environment);
+        MonLoader loader = new MonLoader(file, new MonOverrides(options));
+        MonLoader.Loaded loaded = loader.load();
+        // in the background the child has said it, on the same terminal
+        boolean parent = options.has(Option.FORK) && child.isEmpty();
+        if (!loaded.findings().isEmpty() && (!parent || loaded.config().isEmpty())) {
+            err.println(loaded.text());
+        }
+        if (loaded.config().isEmpty()) {
+            err.println(NAME + ": the configuration is refused; nothing was started");
+            return FAILED;
+        }
+        if (options.has(Option.CHECK)) {
+            out.println("Configuration file is valid");
+            return OK;
+        }
+        if (parent) {
+            return daemonize();
+        }
+        MonitorConfig config = loaded.config().get();
+        Logging.use(
+                child.isPresent() ? Optional.of(syslog(config)) : Optional.empty(),
+                child.isEmpty(),
+                options.has(Option.DEBUG));
+        return serve(options, config, loader, file, child);
+    }
+
+    private static Syslog syslog(MonitorConfig config) {
+        int facility = Syslog.facility(config.settings().facility()).orElse(Syslog.DAEMON);
+        return new Syslog(Syslog.USUAL_SOCKET, facility, "aplomb-mon");
+    }
+
+    private int daemonize() throws IOException {
+        return switch (Daemon.launch()) {
+            case Daemon.Outcome.Ready _ -> OK;
+            case Daemon.Outcome.Failed(String reason) -> {
+                if (!reason.isEmpty()) {
+                    err.println(NAME + ": " + reason);
+                }
+                yield FAILED;
+            }
+        };
+    }
+
+    private int serve(
+            MonOptions options,
+            MonitorConfig config,
+            MonLoader loader,
+            Path file,
+            Optional<Daemon.Child> child)
+            throws IOException, InterruptedException {
+        ProcessSignals requests = signals.get();
+        Path folder =
+                options.text(Option.STATE).map(Path::of).orElse(MonitorFolder.of(environment));
+        String machine = EventJournal.nodeName(environment);
+        try (EventJournal events = EventJournal.open(environment, "mon");
+                MonitorFiles files = MonitorFiles.open(folder);
+                MonitorNode node = MonitorNode.start(config, files, events, machine)) {
+            if (options.has(Option.STOPPED)) {
+                LOG.info("{}", node.say(new Input.Run(false)).text());
+            }
+            MonReload reload = new MonReload(loader, node);
+            try (var _ = Desk.open(environment, "mon", new MonAttendant(node, reload, file));
+                    var _ = MoncmdRun.serve(folder, new MonWords(node, reload))) {
+                String pidFile = config.settings().places().processId();
+                if (!pidFile.isEmpty()) {
+                    PidFile.write(Path.of(pidFile));
+                }
+                if (child.isPresent()) {
+                    child.get().ready();
+                }
+                LOG.info("services looked after: {}", config.services().size());
+                events.tell(EventKind.PROCESS_STARTED, NAME, "");
+                untilEnd(requests, reload);
+                events.tell(EventKind.PROCESS_STOPPED, NAME, "");
+            }
+        }
+        return OK;
+    }
+
+    private static void untilEnd(ProcessSignals requests, MonReload reload)
+            throws InterruptedException {
+        while (true) {
+            switch (requests.take()) {
+                case STOP, ENDED -> {
+                    return;
+                }
+                case RELOAD -> {
+                    var _ = reload.reload();
+                }
+                case DRAIN, PAUSE, RESUME, WRITE_DATA, WRITE_STATISTICS -> {
+                    // no signal asks this of a monitoring
+                }
+            }
+        }
+    }
+}

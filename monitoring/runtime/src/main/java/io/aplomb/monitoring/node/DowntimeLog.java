@@ -1,0 +1,49 @@
+package io.aplomb.monitoring.node;
+
+import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.watch.Effect;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Mon's log of downtimes: when it was over, group, service, when it began, how long it was, the
+ * interval, the summary; all in seconds.
+ */
+final class DowntimeLog {
+
+    private static final Logger LOG = LoggerFactory.getLogger("aplomb.mon");
+    private static final long SECOND_MS = 1000;
+
+    private DowntimeLog() {}
+
+    /** Writes a line, where one is wanted. */
+    static void write(Places places, Effect.Recovered over, long nowMs) {
+        if (places.downtimeLog().isEmpty()) {
+            return;
+        }
+        long beganS = over.firstFailureMs() / SECOND_MS;
+        long nowS = nowMs / SECOND_MS;
+        String line =
+                "%d %s %s %d %d %d %s\n"
+                        .formatted(
+                                nowS,
+                                over.service().group(),
+                                over.service().service(),
+                                beganS,
+                                nowS - beganS,
+                                over.intervalMs() / SECOND_MS,
+                                over.summary());
+        Path file = ScriptPlaces.of(places).logs().resolve(places.downtimeLog());
+        try {
+            var _ =
+                    Files.writeString(
+                            file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException refused) {
+            LOG.error("cannot write to {}: {}", file, refused.toString());
+        }
+    }
+}

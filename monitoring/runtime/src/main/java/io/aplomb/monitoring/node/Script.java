@@ -1,0 +1,101 @@
+package io.aplomb.monitoring.node;
+
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a program of Mon's kind. Blocks; an interrupt kills it with all that it started. */
+final class Script {
+
+    /** Output beyond this is read and forgotten. */
+    private static final int MOST_OUTPUT = 256 * 1024;
+
+    /** What the program started may hold its output open: that is not waited for. */
+    private static final long LAST_WORDS_MS = 500;
+
+    private static final int CHUNK = 8192;
+
+    private Script() {}
+
+    /**
+     * What came of it.
+     *
+     * @param timedOut whether it was killed, for it took too long
+     */
+    record Result(int exit, String output, boolean timedOut) {}
+
+    /**
+     * Runs it.
+     *
+     * @param environment beside this process's own
+     * @param input for it to read
+     * @throws IOException when it cannot be started
+     */
+    static Result run(
+            List<String> words, Map<String, String> environment, String input, long limitMs)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+        builder.environment().putAll(environment);
+        if (input.isEmpty()) {
+            builder.redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")));
+        }
+        Process process = builder.start();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        Thread _ =
+                Thread.ofVirtual()
+                        .start(
+                                () -> {
+                                    read(process.getInputStream(), output);
+                                    ended.complete(null);
+                                });
+        try {
+            if (!input.isEmpty()) {
+                Thread _ = Thread.ofVirtual().start(() -> write(process, input));
+            }
+            boolean done = process.waitFor(limitMs, TimeUnit.MILLISECONDS);
+            if (done) {
+                ended.completeOnTimeout(null, LAST_WORDS_MS, TimeUnit.MILLISECONDS).join();
+            }
+            String text;
+            synchronized (output) {
+                text = output.toString(StandardCharsets.UTF_8);
+            }
+            return new Result(done ? process.exitValue() : -1, text, !done);
+        } finally {
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    private static void read(InputStream from, ByteArrayOutputStream into) {
+        byte[] chunk = new byte[CHUNK];
+        try (from) {
+            for (int count = from.read(chunk); count >= 0; count = from.read(chunk)) {
+                synchronized (into) {
+                    into.write(chunk, 0, Math.min(count, MOST_OUTPUT - into.size()));
+                }
+            }
+        } catch (IOException killed) {
+            return;
+        }
+    }
+
+    /** Who does not read it needs not. */
+    private static void write(Process process, String input) {
+        try (OutputStream out = process.getOutputStream()) {
+            out.write(input.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException notRead) {
+            return;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.aplomb.monitoring.probe;
+
+import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import java.io.IOException;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Set;
+import javax.naming.Context;
+import javax.naming.NamingEnumeration;
+import javax.naming.NamingException;
+import javax.naming.directory.Attribute;
+import javax.naming.directory.DirContext;
+import javax.naming.directory.InitialDirContext;
+import javax.naming.directory.SearchControls;
+import javax.naming.directory.SearchResult;
+
+/**
+ * A directory: {@code ldap.monitor [-port n] [-basedn dn] [-filter f] [-attribute a -value v]}.
+ * Without {@code -basedn} it is enough that the server takes an anonymous user.
+ */
+record LdapProbe(
+        int port, int timeoutMs, String base, String filter, String attribute, String value) {
+
+    private static final int LDAP = 389;
+    private static final int MOST_ENTRIES = 1000;
+
+    static Probe of(List<String> words) throws WordsException {
+        Words read =
+                Words.of(
+                        words,
+                        Set.of("port", "basedn", "filter", "attribute", "value", "timeout"),
+                        Set.of("verbose"));
+        LdapProbe probe =
+                new LdapProbe(
+                        read.port("port", LDAP),
+                        read.timeoutMs("timeout", 30),
+                        read.text("basedn").orElse(""),
+                        read.text("filter").orElse("objectClass=*"),
+                        read.text("attribute").orElse(""),
+                        read.text("value").orElse(""));
+        return hosts -> EachHost.ask(hosts, probe::ask);
+    }
+
+    // the interface of the platform asks for one
+    @SuppressWarnings("JdkObsolete")
+    private Hashtable<String, String> environment(String host) {
+        Hashtable<String, String> environment = new Hashtable<>();
+        String address = host.indexOf(':') < 0 ? host : "[" + host + "]";
+        environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.ldap.LdapCtxFactory");
+        environment.put(Context.PROVIDER_URL, "ldap://%s:%d".formatted(address, port));
+        environment.put("com.sun.jndi.ldap.connect.timeout", Integer.toString(timeoutMs));
+        environment.put("com.sun.jndi.ldap.read.timeout", Integer.toString(timeoutMs));
+        return environment;
+    }
+
+    private String ask(String host) throws IOException {
+        try {
+            DirContext directory = new InitialDirContext(environment(host));
+            try {
+                return base.isEmpty() ? "it answers" : search(directory);
+            } finally {
+                directory.close();
+            }
+        } catch (NamingException failure) {
+            Throwable cause = failure.getRootCause() == null ? failure : failure.getRootCause();
+            throw new WrongAnswerException(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    @SuppressWarnings("BanJNDI") // entries are read as text; no objects are made of them
+    private String search(DirContext directory) throws NamingException, IOException {
+        SearchControls controls = new SearchControls();
+        controls.setSearchScope(SearchControls.SUBTREE_SCOPE);
+        controls.setCountLimit(MOST_ENTRIES);
+        controls.setTimeLimit(timeoutMs);
+        NamingEnumeration<SearchResult> found =
+                directory.search(base, "(" + filter.replaceAll("^\\(|\\)$", "") + ")", controls);
+        int entries = 0;
+        while (entries < MOST_ENTRIES && found.hasMore()) {
+            SearchResult entry = found.next();
+            entries++;
+            Attribute has = entry.getAttributes().get(attribute);
+            if (!attribute.isEmpty() && (has == null || !has.contains(value))) {
+                throw new WrongAnswerException(
+                        "%s has no %s=%s".formatted(entry.getName(), attribute, value));
+            }
+        }
+        found.close();
+        if (entries == 0) {
+            throw new WrongAnswerException("nothing is found under " + base);
+        }
+        return "%d entries".formatted(entries);
+    }
+}

@@ -1,0 +1,236 @@
+package io.aplomb.monitoring.probe;
+
+import io.aplomb.monitoring.probe.Probe.Answer;
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** This machine: load, memory, temperature, processes. Their lines in a mon.cf end with ;; . */
+final class MachineProbes {
+
+    private static final Path PROC = Path.of("/proc");
+    private static final Path SENSORS = Path.of("/sys/class/hwmon");
+    private static final int PERCENT = 100;
+    private static final int USUAL_LIMIT = 90;
+    private static final int MILLI = 1000;
+
+    /** Sensors without a limit of their own; more than this is told by broken ones. */
+    private static final int HIGHEST_DEGREES = 120;
+
+    private static final Pattern PROCESS = Pattern.compile("(.+?):(\\d*)-(\\d*)");
+    private static final Pattern NUMBER = Pattern.compile("\\d{1,6}(\\.\\d{1,6})?");
+
+    /** Of a script the process that counts is the script. */
+    private static final Pattern INTERPRETER = Pattern.compile("(perl|python|lua|bash|sh)[\\d.]*");
+
+    private MachineProbes() {}
+
+    private static double number(String word) throws WordsException {
+        if (!NUMBER.matcher(word).matches()) {
+            throw new WordsException("'%s' is no number".formatted(word));
+        }
+        return Double.parseDouble(word);
+    }
+
+    /** {@code loadavg.monitor 1min 5min 15min [percent]}: load, and memory with swap in use. */
+    static Probe load(List<String> words) throws WordsException {
+        List<String> limits = Words.of(words, Set.of(), Set.of()).others();
+        if (limits.size() < 3 || limits.size() > 4) {
+            throw new WordsException(
+                    "it wants the highest load of 1, 5 and 15 minutes, such as 8 6 4");
+        }
+        double[] highest = new double[3];
+        for (int i = 0; i < highest.length; i++) {
+            highest[i] = number(limits.get(i));
+        }
+        double memory = limits.size() == 4 ? number(limits.get(3)) : USUAL_LIMIT;
+        return _ -> {
+            List<String> bad = new ArrayList<>();
+            String[] loads = read(PROC.resolve("loadavg")).split(" ", -1);
+            for (int i = 0; i < highest.length; i++) {
+                if (Double.parseDouble(loads[i]) > highest[i]) {
+                    bad.add("load %s > %s".formatted(loads[i], limits.get(i)));
+                }
+            }
+            double used = memoryInUse(true);
+            if (used > memory) {
+                bad.add(String.format(Locale.ROOT, "Swap+RAM Use: %.0f%% > %.0f%%", used, memory));
+            }
+            return answer(bad, "load %s %s %s".formatted(loads[0], loads[1], loads[2]));
+        };
+    }
+
+    /** {@code memory.monitor [percent]}: memory in use, without what can be freed at once. */
+    static Probe memory(List<String> words) throws WordsException {
+        List<String> limits = Words.of(words, Set.of(), Set.of()).others();
+        double highest = limits.isEmpty() ? USUAL_LIMIT : number(limits.getFirst());
+        return _ -> {
+            String used =
+                    String.format(Locale.ROOT, "%.0f%% of the memory in use", memoryInUse(false));
+            return memoryInUse(false) > highest
+                    ? Answer.bad(used + "\n")
+                    : Answer.good(used + "\n");
+        };
+    }
+
+    private static double memoryInUse(boolean withSwap) {
+        Map<String, Long> kilobytes = new HashMap<>();
+        for (String line : read(PROC.resolve("meminfo")).split("\n", -1)) {
+            String[] cells = line.split(":?\\s+", -1);
+            if (cells.length > 1) {
+                kilobytes.put(cells[0], Long.parseLong(cells[1]));
+            }
+        }
+        long total = kilobytes.getOrDefault("MemTotal", 1L);
+        long free = kilobytes.getOrDefault("MemAvailable", 0L);
+        if (withSwap) {
+            total += kilobytes.getOrDefault("SwapTotal", 0L);
+            free += kilobytes.getOrDefault("SwapFree", 0L);
+        }
+        return PERCENT * (double) (total - free) / total;
+    }
+
+    private static Answer answer(List<String> bad, String well) {
+        return bad.isEmpty()
+                ? Answer.good(well + "\n")
+                : Answer.bad(String.join(", ", bad) + "\n" + well + "\n");
+    }
+
+    /** Empty where it is not there; what belongs to processes may go at any time. */
+    private static String read(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+
+    /**
+     * {@code linux-temp.monitor [-p percent] [-c cores]}: no sensor is above that part of its
+     * limit, but for so many cores.
+     */
+    static Probe temperature(List<String> words) throws WordsException {
+        return temperature(words, SENSORS);
+    }
+
+    static Probe temperature(List<String> words, Path sensors) throws WordsException {
+        Words read = Words.of(words, Set.of("p", "c", "i"), Set.of());
+        int percent = read.number("p", USUAL_LIMIT);
+        int cores = read.number("c", 0);
+        return _ -> {
+            List<String> bad = new ArrayList<>();
+            int hotCores = 0;
+            int count = 0;
+            for (Path input : glob(sensors, "hwmon*/temp*_input")) {
+                String name = String.valueOf(input.getFileName()).replace("_input", "");
+                long limit = limit(input, name);
+                String now = read(input);
+                if (limit <= 0 || !now.matches("\\d+")) {
+                    continue;
+                }
+                count++;
+                long degrees = Long.parseLong(now) / MILLI;
+                String label = read(input.resolveSibling(name + "_label"));
+                if (degrees * PERCENT > limit * percent) {
+                    hotCores += label.startsWith("Core") ? 1 : 0;
+                    bad.add(
+                            "%s %s: %d > %d%% of %d degrees"
+                                    .formatted(
+                                            read(input.resolveSibling("name")),
+                                            label.isEmpty() ? name : label,
+                                            degrees,
+                                            percent,
+                                            limit));
+                }
+            }
+            boolean onlyCores = bad.size() == hotCores && hotCores <= cores;
+            return answer(onlyCores ? List.of() : bad, "%d sensors".formatted(count));
+        };
+    }
+
+    /** In degrees; 0 for none. */
+    private static long limit(Path input, String name) {
+        for (String kind : List.of("_max", "_crit")) {
+            String text = read(input.resolveSibling(name + kind));
+            if (text.matches("[1-9]\\d*")) {
+                return Math.min(HIGHEST_DEGREES, Long.parseLong(text) / MILLI);
+            }
+        }
+        return 0;
+    }
+
+    private static List<Path> glob(Path folder, String pattern) {
+        int slash = pattern.indexOf('/');
+        String first = slash < 0 ? pattern : pattern.substring(0, slash);
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, first)) {
+            for (Path entry : entries) {
+                found.addAll(
+                        slash < 0 ? List.of(entry) : glob(entry, pattern.substring(slash + 1)));
+            }
+        } catch (IOException none) {
+            return List.of();
+        }
+        found.sort(null);
+        return found;
+    }
+
+    /** {@code ps.monitor name:least-most ...}: so many processes of that name run. */
+    static Probe processes(List<String> words) throws WordsException {
+        List<String> wanted = Words.of(words, Set.of(), Set.of()).others();
+        if (wanted.isEmpty()) {
+            throw new WordsException("name a process and how many there may be, as in sshd:1-");
+        }
+        for (String each : wanted) {
+            if (!PROCESS.matcher(each).matches()) {
+                throw new WordsException(
+                        "'%s' is not understood: write NAME:LEAST-MOST, as in sshd:1-"
+                                .formatted(each));
+            }
+        }
+        return _ -> {
+            Map<String, Integer> running = running();
+            List<String> bad = new ArrayList<>();
+            for (String each : wanted) {
+                Matcher matcher = PROCESS.matcher(each);
+                boolean _ = matcher.matches();
+                int count = running.getOrDefault(matcher.group(1), 0);
+                boolean few = !matcher.group(2).isEmpty() && count < count(matcher.group(2));
+                boolean many = !matcher.group(3).isEmpty() && count > count(matcher.group(3));
+                if (few || many) {
+                    bad.add("%s:%d".formatted(matcher.group(1), count));
+                }
+            }
+            return bad.isEmpty()
+                    ? Answer.good("")
+                    : Answer.bad(String.join(" ", bad) + "\nwanted: " + wanted + "\n");
+        };
+    }
+
+    private static int count(String digits) {
+        return Integer.parseInt(digits);
+    }
+
+    private static Map<String, Integer> running() {
+        Map<String, Integer> running = new HashMap<>();
+        for (Path process : glob(PROC, "[0-9]*")) {
+            String name = read(process.resolve("comm"));
+            String[] words = read(process.resolve("cmdline")).split("\0", -1);
+            if (INTERPRETER.matcher(name).matches() && words.length > 1) {
+                name = String.valueOf(Path.of(words[1]).getFileName());
+            }
+            running.merge(name, 1, Integer::sum);
+        }
+        return running;
+    }
+}

@@ -1,0 +1,80 @@
+package io.aplomb.monitoring.probe;
+
+import io.aplomb.monitoring.probe.DnsQuestion.Reply;
+import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Set;
+
+/** Whether name servers know what they should. */
+final class NameServerProbes {
+
+    private NameServerProbes() {}
+
+    /** {@code dns-query.monitor [-t seconds] [-n name]}: the hosts find the name. */
+    static Probe name(List<String> words) throws WordsException {
+        Words read = Words.of(words, Set.of("t", "n", "p"), Set.of());
+        int port = read.port("p", DnsQuestion.PORT);
+        int timeoutMs = read.timeoutMs("t", 5);
+        String name = read.text("n").orElse("mailhost");
+        return hosts ->
+                EachHost.ask(
+                        hosts,
+                        host -> {
+                            Reply _ =
+                                    new DnsQuestion(name, DnsQuestion.ADDRESS)
+                                            .ask(new InetSocketAddress(host, port), timeoutMs);
+                            return name + " was found";
+                        });
+    }
+
+    /**
+     * {@code dns.monitor -zone zone... -master server [-serial_threshold number] [-timeout
+     * seconds]}: the hosts answer for the zones, as new as the master does.
+     */
+    static Probe zones(List<String> words) throws WordsException {
+        Words read =
+                Words.of(
+                        words,
+                        Set.of("zone", "master", "serial_threshold", "timeout", "port"),
+                        Set.of());
+        List<String> zones = read.all("zone");
+        String master = read.text("master").orElse("");
+        if (zones.isEmpty() || master.isEmpty()) {
+            throw new WordsException(
+                    "name a zone and its master, as in -zone example.org -master ns1; names alone"
+                            + " are for dns-query.monitor -n");
+        }
+        int port = read.port("port", DnsQuestion.PORT);
+        int timeoutMs = read.timeoutMs("timeout", 5);
+        int behind = read.number("serial_threshold", 0);
+        return hosts ->
+                EachHost.ask(
+                        hosts,
+                        host -> {
+                            for (String zone : zones) {
+                                DnsQuestion question = new DnsQuestion(zone, DnsQuestion.ZONE);
+                                long newest =
+                                        question.ask(new InetSocketAddress(master, port), timeoutMs)
+                                                .serial();
+                                Reply reply =
+                                        question.ask(new InetSocketAddress(host, port), timeoutMs);
+                                compare(zone, reply, newest, behind);
+                            }
+                            return String.join(" ", zones);
+                        });
+    }
+
+    private static void compare(String zone, Reply reply, long newest, int behind)
+            throws IOException {
+        if (!reply.authoritative()) {
+            throw new WrongAnswerException("it does not answer for " + zone);
+        }
+        if (Math.abs(newest - reply.serial()) > behind) {
+            throw new WrongAnswerException(
+                    "%s: it has %d, the master %d".formatted(zone, reply.serial(), newest));
+        }
+    }
+}

@@ -1,0 +1,60 @@
+package io.aplomb.monitoring.probe;
+
+import static io.aplomb.monitoring.probe.NetworkProbes.greeting;
+
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** All monitors that are built in, by name. */
+public final class Probes {
+
+    private static final Map<String, Maker> ALL =
+            new TreeMap<>(
+                    Map.ofEntries(
+                            Map.entry("fping.monitor", NetworkProbes::fping),
+                            Map.entry("ping.monitor", NetworkProbes::ping),
+                            Map.entry("tcp.monitor", NetworkProbes::tcp),
+                            Map.entry("smtp.monitor", words -> greeting(words, 25, "220")),
+                            Map.entry("ftp.monitor", words -> greeting(words, 21, "220")),
+                            Map.entry("pop3.monitor", words -> greeting(words, 110, "+OK")),
+                            Map.entry("dns.monitor", NameServerProbes::zones),
+                            Map.entry("dns-query.monitor", NameServerProbes::name),
+                            Map.entry("http.monitor", words -> WebProbes.http(words, false)),
+                            Map.entry("https.monitor", words -> WebProbes.http(words, true)),
+                            Map.entry("sslcert.monitor", WebProbes::certificate),
+                            Map.entry("ldap.monitor", LdapProbe::of),
+                            Map.entry("msql-mysql.monitor", DatabaseProbes::mysql),
+                            Map.entry("mysql.monitor", DatabaseProbes::mysql),
+                            Map.entry("postgresql.monitor", DatabaseProbes::postgresql),
+                            Map.entry("freespace.monitor", DiskProbe::of),
+                            Map.entry("loadavg.monitor", MachineProbes::load),
+                            Map.entry("memory.monitor", MachineProbes::memory),
+                            Map.entry("linux-temp.monitor", MachineProbes::temperature),
+                            Map.entry("ps.monitor", MachineProbes::processes)));
+
+    private Probes() {}
+
+    @FunctionalInterface
+    private interface Maker {
+        Probe of(List<String> words) throws WordsException;
+    }
+
+    /** Their names, in alphabetical order. */
+    public static Set<String> names() {
+        return ALL.keySet();
+    }
+
+    /**
+     * A monitor with its words; empty where there is none of that name.
+     *
+     * @throws WordsException where it does not understand them
+     */
+    public static Optional<Probe> of(String name, List<String> words) throws WordsException {
+        Maker maker = ALL.get(name);
+        return maker == null ? Optional.empty() : Optional.of(maker.of(words));
+    }
+}

@@ -1,0 +1,193 @@
+package io.aplomb.monitoring.probe;
+
+import io.aplomb.host.security.TrustEverybody;
+import io.aplomb.monitoring.probe.EachHost.WrongAnswerException;
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
+
+/** Pages of HTTP, and certificates. */
+final class WebProbes {
+
+    private static final int HTTP = 80;
+    private static final int HTTPS = 443;
+    private static final int LARGEST_PAGE = 16 * 1024 * 1024;
+    private static final Pattern STATUS = Pattern.compile("HTTP/[\\d.]+ (\\d{3})");
+
+    /** What Mon takes for well. */
+    private static final String GOOD_STATUS = "200|30[12]|401";
+
+    private static final int SOON_DAYS = 14;
+
+    private WebProbes() {}
+
+    /**
+     * What is asked for.
+     *
+     * @param status that is expected
+     * @param content that is expected in head or body; null for any
+     */
+    private record Pages(
+            int port,
+            int timeoutMs,
+            List<String> paths,
+            String agent,
+            @Nullable String host,
+            Pattern status,
+            @Nullable Pattern content,
+            boolean tls) {}
+
+    /**
+     * {@code http.monitor [-p port] [-t seconds] [-u path]... [-a agent] [-m pattern] [-o]}, and
+     * beyond Mon's several {@code -u}, {@code -H host} and {@code -s status}.
+     */
+    static Probe http(List<String> words, boolean tls) throws WordsException {
+        Words read = Words.of(words, Set.of("p", "t", "u", "a", "m", "s", "H"), Set.of("o"));
+        Pages pages =
+                new Pages(
+                        read.port("p", tls ? HTTPS : HTTP),
+                        read.timeoutMs("t", 30),
+                        read.has("u") ? read.all("u") : List.of("/"),
+                        read.text("a").orElse("Aplomb"),
+                        read.text("H").orElse(null),
+                        pattern(read.text("s").orElse(GOOD_STATUS)),
+                        read.has("m") ? pattern(read.text("m").orElse("")) : null,
+                        tls);
+        return hosts -> EachHost.ask(hosts, host -> all(host, pages));
+    }
+
+    private static Pattern pattern(String text) throws WordsException {
+        try {
+            return Pattern.compile(text, Pattern.DOTALL);
+        } catch (PatternSyntaxException wrong) {
+            throw new WordsException(
+                    "'%s' is no pattern: %s".formatted(text, wrong.getDescription()));
+        }
+    }
+
+    private static String all(String host, Pages pages) throws IOException {
+        StringBuilder said = new StringBuilder();
+        for (String path : pages.paths()) {
+            String answer = get(host, path, pages);
+            Matcher status = STATUS.matcher(answer);
+            if (!status.lookingAt() || !pages.status().matcher(status.group(1)).matches()) {
+                String first = answer.lines().findFirst().orElse("nothing");
+                throw new WrongAnswerException("%s: it answers %s".formatted(path, first));
+            }
+            if (pages.content() != null && !pages.content().matcher(answer).find()) {
+                throw new WrongAnswerException(
+                        "%s: '%s' is not in it".formatted(path, pages.content()));
+            }
+            said.append(said.isEmpty() ? "" : ", ").append(path).append(' ');
+            said.append(status.group(1));
+        }
+        return said.toString();
+    }
+
+    private static String get(String host, String path, Pages pages) throws IOException {
+        String named = Objects.requireNonNullElse(pages.host(), host);
+        try (Socket plain = Lines.connect(host, pages.port(), pages.timeoutMs());
+                Socket socket = pages.tls() ? tls(plain, named, pages.port()) : plain) {
+            String request =
+                    "GET %s HTTP/1.0\r\nHost: %s\r\nUser-Agent: %s\r\nConnection: close\r\n\r\n"
+                            .formatted(path, named, pages.agent());
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            byte[] answer = socket.getInputStream().readNBytes(LARGEST_PAGE);
+            return new String(answer, StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Whose certificate it is and until when is the question of another monitor. */
+    private static SSLSocket tls(Socket plain, String name, int port) throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, new TrustManager[] {new TrustEverybody()}, new SecureRandom());
+            SSLSocket socket =
+                    (SSLSocket) context.getSocketFactory().createSocket(plain, name, port, true);
+            SSLParameters parameters = socket.getSSLParameters();
+            boolean isName = name.matches(".*[a-zA-Z].*") && name.indexOf(':') < 0;
+            parameters.setServerNames(isName ? List.of(new SNIHostName(name)) : List.of());
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            return socket;
+        } catch (GeneralSecurityException | IllegalArgumentException wrong) {
+            throw new IOException(wrong.getMessage(), wrong);
+        }
+    }
+
+    /** {@code sslcert.monitor [-p port] [-s 0|1] [-4]}, and {@code -d days} before the end. */
+    static Probe certificate(List<String> words) throws WordsException {
+        Words read = Words.of(words, Set.of("p", "s", "d", "t"), Set.of("4"));
+        int port = read.port("p", HTTPS);
+        int timeoutMs = read.timeoutMs("t", 30);
+        Duration soon = Duration.ofDays(read.number("d", SOON_DAYS));
+        return hosts -> EachHost.ask(hosts, host -> certificate(host, port, timeoutMs, soon));
+    }
+
+    private static String certificate(String host, int port, int timeoutMs, Duration soon)
+            throws IOException {
+        try (Socket plain = Lines.connect(host, port, timeoutMs);
+                SSLSocket socket = tls(plain, host, port)) {
+            X509Certificate own = (X509Certificate) socket.getSession().getPeerCertificates()[0];
+            Instant begin = own.getNotBefore().toInstant();
+            Instant end = own.getNotAfter().toInstant();
+            Instant now = Instant.now();
+            if (begin.isAfter(now)) {
+                throw new WrongAnswerException("its certificate begins at " + begin);
+            }
+            if (end.isBefore(now.plus(soon))) {
+                String verb = end.isBefore(now) ? "expired" : "expires";
+                throw new WrongAnswerException("its certificate %s at %s".formatted(verb, end));
+            }
+            if (!isFor(own, host)) {
+                throw new WrongAnswerException("its certificate is for others");
+            }
+            return "expires at " + end;
+        } catch (GeneralSecurityException unreadable) {
+            throw new IOException("a certificate that cannot be read", unreadable);
+        }
+    }
+
+    /** RFC 6125, section 6.4.3: an asterisk stands for one label. */
+    private static boolean isFor(X509Certificate certificate, String host)
+            throws GeneralSecurityException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        if (names == null) {
+            String subject = certificate.getSubjectX500Principal().getName();
+            return Arrays.stream(subject.split(",")).anyMatch(each -> isName(each, "CN=" + host));
+        }
+        return names.stream()
+                .map(name -> name.get(1).toString())
+                .anyMatch(name -> isName(name, host) || isName(name, anyOf(host)));
+    }
+
+    private static boolean isName(String one, String other) {
+        return one.toLowerCase(Locale.ROOT).equals(other.toLowerCase(Locale.ROOT));
+    }
+
+    private static String anyOf(String host) {
+        int dot = host.indexOf('.');
+        return dot < 0 ? host : "*" + host.substring(dot);
+    }
+}

@@ -1,0 +1,85 @@
+package io.aplomb.monitoring.report;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.aplomb.monitoring.availability.AvailabilityReport;
+import io.aplomb.monitoring.availability.AvailabilityReport.Row;
+import io.aplomb.monitoring.availability.DowntimeClass;
+import io.aplomb.monitoring.availability.Figures;
+import java.util.List;
+import java.util.Locale;
+
+/** Availability as JSON; what was not measured is not in it. */
+final class AvailabilityJson {
+
+    private AvailabilityJson() {}
+
+    static String of(AvailabilityReport report) {
+        JsonObject json = new JsonObject();
+        json.addProperty("fromMs", report.fromMs());
+        json.addProperty("toMs", report.toMs());
+        json.add("services", rows(report.services()));
+        json.add("layers", rows(report.layers()));
+        JsonArray classes = new JsonArray();
+        for (DowntimeClass each : DowntimeClass.values()) {
+            classes.add(of(each));
+        }
+        json.add("classes", classes);
+        return json.toString();
+    }
+
+    private static JsonArray rows(List<Row> rows) {
+        JsonArray array = new JsonArray();
+        rows.forEach(row -> array.add(of(row)));
+        return array;
+    }
+
+    private static JsonObject of(Row row) {
+        Figures figures = row.figures();
+        JsonObject json = new JsonObject();
+        json.addProperty("name", row.name());
+        json.addProperty("group", row.group());
+        json.addProperty("layer", row.expectation().layer());
+        figures.availability().ifPresent(share -> json.addProperty("availability", share));
+        json.addProperty("upMs", figures.upMs());
+        json.addProperty("downMs", figures.downMs());
+        json.addProperty("plannedMs", figures.plannedMs());
+        json.addProperty("unknownMs", figures.unknownMs());
+        json.addProperty("outages", figures.outages());
+        figures.mtbfMs().ifPresent(ms -> json.addProperty("mtbfMs", ms));
+        figures.mttrMs().ifPresent(ms -> json.addProperty("mttrMs", ms));
+        row.downtimeClass()
+                .ifPresent(
+                        each -> {
+                            json.addProperty("class", each.number());
+                            json.addProperty("className", each.title(false));
+                        });
+        double target = row.expectation().target();
+        if (target > 0) {
+            json.addProperty("target", target);
+            json.addProperty("budgetLeftMs", figures.budgetLeftMs(target));
+        }
+        JsonArray periods = new JsonArray();
+        row.periods().forEach(period -> periods.add(of(period)));
+        json.add("periods", periods);
+        return json;
+    }
+
+    private static JsonObject of(AvailabilityReport.Period period) {
+        JsonObject json = new JsonObject();
+        json.addProperty("fromMs", period.fromMs());
+        json.addProperty("toMs", period.toMs());
+        json.addProperty("state", period.presence().name().toLowerCase(Locale.ROOT));
+        return json;
+    }
+
+    private static JsonObject of(DowntimeClass of) {
+        JsonObject json = new JsonObject();
+        json.addProperty("number", of.number());
+        json.addProperty("name", of.title(false));
+        json.addProperty("availability", of.availability());
+        json.addProperty("downtimePerYearMs", of.downtimePerYearMs());
+        json.addProperty("downtimePerMonthMs", of.downtimePerMonthMs());
+        return json;
+    }
+}

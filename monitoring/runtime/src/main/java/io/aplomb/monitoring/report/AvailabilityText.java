@@ -1,0 +1,169 @@
+package io.aplomb.monitoring.report;
+
+import io.aplomb.monitoring.availability.AvailabilityReport;
+import io.aplomb.monitoring.availability.AvailabilityReport.Row;
+import io.aplomb.monitoring.availability.DowntimeClass;
+import io.aplomb.monitoring.availability.Figures;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+
+/** Availability for terminals, in English or French. */
+final class AvailabilityText {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT);
+    private static final int DIGITS = 5;
+    private static final long SECOND_MS = 1_000;
+    private static final long MINUTE_MS = 60 * SECOND_MS;
+    private static final long HOUR_MS = 60 * MINUTE_MS;
+    private static final long DAY_MS = 24 * HOUR_MS;
+
+    private final boolean french;
+    private final ZoneId zone;
+
+    AvailabilityText(boolean french, ZoneId zone) {
+        this.french = french;
+        this.zone = zone;
+    }
+
+    private String say(String english, String inFrench) {
+        return french ? inFrench : english;
+    }
+
+    String of(AvailabilityReport report) {
+        if (report.services().isEmpty()) {
+            return say(
+                    "Nothing was measured in that time: aplomb mon measures what a mon.cf names.\n",
+                    "Rien n'a été mesuré pendant ce temps : aplomb mon mesure ce que nomme un"
+                            + " mon.cf.\n");
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(heads(say("service", "service")));
+        report.services().forEach(row -> rows.add(cells(row.group() + ":" + row.name(), row)));
+        List<List<String>> layers = new ArrayList<>();
+        layers.add(heads(say("layer", "couche")));
+        report.layers().forEach(row -> layers.add(cells(row.name(), row)));
+        return say("From %s to %s\n\n%s\n%s", "Du %s au %s\n\n%s\n%s")
+                .formatted(time(report.fromMs()), time(report.toMs()), table(rows), table(layers));
+    }
+
+    private String time(long ms) {
+        return TIME.format(Instant.ofEpochMilli(ms).atZone(zone));
+    }
+
+    private List<String> heads(String first) {
+        return List.of(
+                first,
+                say("available", "disponible"),
+                say("class", "classe"),
+                say("down", "en panne"),
+                say("outages", "pannes"),
+                "MTBF",
+                "MTTR",
+                say("may still fail", "panne permise"),
+                say("not watched", "sans mesure"));
+    }
+
+    private List<String> cells(String name, Row row) {
+        Figures figures = row.figures();
+        double target = row.expectation().target();
+        return List.of(
+                name,
+                figures.availability().isPresent()
+                        ? percent(figures.availability().getAsDouble())
+                        : "-",
+                row.downtimeClass()
+                        .map(each -> each.number() + " " + each.title(french))
+                        .orElse("-"),
+                duration(figures.downMs()),
+                Integer.toString(figures.outages()),
+                duration(figures.mtbfMs()),
+                duration(figures.mttrMs()),
+                target > 0 ? duration(figures.budgetLeftMs(target)) : "-",
+                duration(figures.unknownMs()));
+    }
+
+    /** The classes, and what each may be away. */
+    String classes() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(
+                List.of(
+                        say("class", "classe"),
+                        say("available", "disponible"),
+                        say("down in a year", "panne par an"),
+                        say("down in a month", "panne par mois")));
+        for (DowntimeClass each : DowntimeClass.values()) {
+            rows.add(
+                    List.of(
+                            each.number() + " " + each.title(french),
+                            percent(each.availability()),
+                            duration(each.downtimePerYearMs()),
+                            duration(each.downtimePerMonthMs())));
+        }
+        return table(rows);
+    }
+
+    /** Never rounded up: what has failed is never 100 %. */
+    private String percent(double share) {
+        String digits =
+                BigDecimal.valueOf(share)
+                        .movePointRight(2)
+                        .setScale(DIGITS, RoundingMode.DOWN)
+                        .stripTrailingZeros()
+                        .toPlainString();
+        return (french ? digits.replace('.', ',') : digits) + " %";
+    }
+
+    private String duration(OptionalLong ms) {
+        return ms.isPresent() ? duration(ms.getAsLong()) : "-";
+    }
+
+    /** In its two largest units: 3 d 4 h, 52 min 33 s, 0.5 s. */
+    String duration(long ms) {
+        if (ms < 0) {
+            return "-" + duration(-ms);
+        }
+        String day = say("d", "j");
+        if (ms >= DAY_MS) {
+            return two(ms, DAY_MS, day, HOUR_MS, "h");
+        }
+        if (ms >= HOUR_MS) {
+            return two(ms, HOUR_MS, "h", MINUTE_MS, "min");
+        }
+        if (ms >= MINUTE_MS) {
+            return two(ms, MINUTE_MS, "min", SECOND_MS, "s");
+        }
+        Locale locale = french ? Locale.FRENCH : Locale.ENGLISH;
+        return ms == 0 ? "0" : String.format(locale, "%.1f s", (double) ms / SECOND_MS);
+    }
+
+    private static String two(long ms, long unitMs, String unit, long smallMs, String small) {
+        long rest = ms % unitMs / smallMs;
+        return ms / unitMs + " " + unit + (rest == 0 ? "" : " " + rest + " " + small);
+    }
+
+    private static String table(List<List<String>> rows) {
+        int[] widths = new int[rows.getFirst().size()];
+        for (List<String> row : rows) {
+            for (int i = 0; i < widths.length; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).length());
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        for (List<String> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
+            }
+            text.append(line.toString().stripTrailing()).append('\n');
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,108 @@
+package io.aplomb.monitoring.timeline;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * What a probe asks for. A good answer is a page with a status below 500, or an open connection
+ * where no page is asked for.
+ *
+ * @param name as it was typed
+ * @param path empty for a connection alone
+ */
+record ProbeTarget(String name, String host, int port, boolean tls, Optional<String> path) {
+
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final int FIRST_BAD_STATUS = 500;
+
+    /** What follows of a longer page is not waited for. */
+    private static final int MAX_PAGE_BYTES = 65_536;
+
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})\\b");
+
+    /**
+     * Reads {@code http://...}, {@code https://...} or {@code HOST:PORT}.
+     *
+     * @throws IllegalArgumentException for a person, where it is none of that
+     */
+    static ProbeTarget parse(String typed) {
+        boolean page = typed.startsWith("http://") || typed.startsWith("https://");
+        try {
+            URI uri = new URI(page ? typed : "tcp://" + typed);
+            String host = uri.getHost();
+            boolean tls = "https".equals(uri.getScheme());
+            int usual = tls ? HTTPS_PORT : HTTP_PORT;
+            if (host != null && (page || (uri.getPort() > 0 && uri.getRawPath().isEmpty()))) {
+                String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+                String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+                return new ProbeTarget(
+                        typed,
+                        host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
+                        uri.getPort() > 0 ? uri.getPort() : usual,
+                        tls,
+                        page ? Optional.of(path + query) : Optional.empty());
+            }
+        } catch (URISyntaxException wrong) {
+            // told below, with what would be right
+        }
+        throw new IllegalArgumentException(
+                "'%s' is nothing to ask for: write http://HOST/PAGE, https://... or HOST:PORT"
+                        .formatted(typed));
+    }
+
+    /**
+     * Asks once, on a connection of its own.
+     *
+     * @param limitMs for the connection, and again for each part of the answer
+     * @return why there is no good answer; empty where there is one
+     */
+    Optional<String> ask(int limitMs) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), limitMs);
+            socket.setSoTimeout(limitMs);
+            return path.isEmpty() ? Optional.empty() : page(socket, path.get());
+        } catch (IOException failed) {
+            return Optional.of(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private Optional<String> page(Socket plain, String wanted) throws IOException {
+        try (Socket socket = tls ? encrypted(plain) : plain) {
+            String request =
+                    "GET %s HTTP/1.1\r\nHost: %s\r\nUser-Agent: aplomb-probe\r\nConnection: close\r\n\r\n"
+                            .formatted(wanted, hostField());
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.ISO_8859_1));
+            InputStream in = socket.getInputStream();
+            String answer = new String(in.readNBytes(MAX_PAGE_BYTES), StandardCharsets.ISO_8859_1);
+            Matcher status = STATUS.matcher(answer);
+            if (!status.lookingAt()) {
+                return Optional.of(answer.isEmpty() ? "closed without an answer" : "no HTTP");
+            }
+            int code = Integer.parseInt(status.group(1));
+            return code < FIRST_BAD_STATUS ? Optional.empty() : Optional.of("status " + code);
+        }
+    }
+
+    private Socket encrypted(Socket plain) throws IOException {
+        SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
+        SSLSocket socket = (SSLSocket) factory.createSocket(plain, host, port, true);
+        socket.startHandshake();
+        return socket;
+    }
+
+    private String hostField() {
+        String named = host.indexOf(':') < 0 ? host : "[" + host + "]";
+        return port == (tls ? HTTPS_PORT : HTTP_PORT) ? named : named + ":" + port;
+    }
+}

@@ -1,0 +1,105 @@
+package io.aplomb.monitoring.timeline;
+
+import io.aplomb.host.events.EventLines;
+import io.aplomb.host.json.Json;
+import io.aplomb.monitoring.incident.Timeline;
+import io.aplomb.monitoring.incident.Timeline.Absence;
+import io.aplomb.monitoring.incident.Timeline.Entry;
+import io.aplomb.monitoring.incident.Timeline.Outage;
+import io.aplomb.monitoring.incident.Timeline.Step;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Timelines for programs. Milliseconds since the begin with a fraction; what is not known is left
+ * out. Texts for people are there in every language, for who shows them knows who reads them.
+ */
+final class TimelineJson {
+
+    private static final double NS_PER_US = 1_000;
+    private static final double US_PER_MS = 1_000;
+
+    // Its texts have no times of day.
+    private static final List<TimelineWords> LANGUAGES =
+            Stream.of(false, true)
+                    .map(french -> new TimelineWords(french, ZoneOffset.UTC))
+                    .toList();
+
+    private TimelineJson() {}
+
+    /** An array of incidents, with a line end. */
+    static String of(List<Timeline> timelines) {
+        StringBuilder text = new StringBuilder();
+        Json.write(text, timelines.stream().map(TimelineJson::incident).toList());
+        return text.append('\n').toString();
+    }
+
+    private static Map<String, Object> incident(Timeline timeline) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("begin", Instant.ofEpochMilli(timeline.beginMs()).toString());
+        json.put("title", inWords(words -> words.cost(timeline)));
+        json.put("summary", inWords(words -> words.summary(timeline)));
+        json.put("orderly", timeline.orderly());
+        json.put("goesOn", timeline.goesOn());
+        timeline.outage()
+                .ifPresent(outage -> outage.ms().ifPresent(ms -> json.put("outageMs", ms)));
+        json.put("phases", timeline.steps().stream().map(TimelineJson::step).toList());
+        json.put("outages", timeline.outages().stream().map(TimelineJson::outage).toList());
+        json.put("untroubled", timeline.untroubled());
+        json.put("requests", EventLines.figures(timeline.requests()));
+        json.put("lost", timeline.absences().stream().map(TimelineJson::absence).toList());
+        json.put("events", timeline.entries().stream().map(TimelineJson::entry).toList());
+        return json;
+    }
+
+    private static Map<String, Object> step(Step step) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("phase", EventLines.name(step.phase()));
+        json.put("atMs", ms(step.atNs()));
+        json.put("costMs", ms(step.costNs()));
+        json.put("kind", EventLines.name(step.event().kind()));
+        json.put("subject", step.event().subject());
+        json.put("node", step.event().node());
+        json.put("says", inWords(words -> words.sentence(step)));
+        return json;
+    }
+
+    private static Map<String, Object> outage(Outage outage) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subject", outage.subject());
+        json.put("measured", outage.measured());
+        outage.ms().ifPresent(ms -> json.put("ms", ms));
+        return json;
+    }
+
+    private static Map<String, Object> absence(Absence absence) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("subject", absence.event().subject());
+        absence.backMs().ifPresent(ms -> json.put("backMs", ms));
+        return json;
+    }
+
+    private static Map<String, Object> entry(Entry entry) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("atMs", ms(entry.atNs()));
+        json.putAll(EventLines.members(entry.event()));
+        json.put("says", inWords(words -> words.sentence(entry.event())));
+        return json;
+    }
+
+    /** A text by language: {@code {"en": ..., "fr": ...}}. */
+    private static Map<String, Object> inWords(Function<TimelineWords, Object> text) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        LANGUAGES.forEach(words -> json.put(words.language(), text.apply(words)));
+        return json;
+    }
+
+    private static double ms(long ns) {
+        return Math.round(ns / NS_PER_US) / US_PER_MS;
+    }
+}

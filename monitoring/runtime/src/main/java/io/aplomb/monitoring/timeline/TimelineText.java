@@ -1,0 +1,73 @@
+package io.aplomb.monitoring.timeline;
+
+import io.aplomb.monitoring.incident.Timeline;
+import io.aplomb.monitoring.incident.Timeline.Entry;
+import io.aplomb.monitoring.incident.Timeline.Step;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A timeline for terminals. */
+final class TimelineText {
+
+    private TimelineText() {}
+
+    /**
+     * The text, with a line end.
+     *
+     * @param events whether all events are told, not the phases alone
+     */
+    static String of(Timeline timeline, TimelineWords words, boolean events) {
+        StringBuilder text = new StringBuilder(words.title(timeline)).append("\n\n");
+        List<List<String>> rows = new ArrayList<>();
+        for (Step step : timeline.steps()) {
+            rows.add(
+                    List.of(
+                            words.offset(step.atNs()),
+                            words.phase(step.phase()),
+                            step.costNs() == 0 ? "" : words.duration(step.costNs()),
+                            words.sentence(step)));
+        }
+        table(text, rows);
+        text.append('\n');
+        words.summary(timeline).forEach(line -> text.append("  ").append(line).append('\n'));
+        if (events) {
+            text.append("\n  ").append(words.say("events")).append("\n");
+            List<List<String>> all = new ArrayList<>();
+            for (Entry entry : timeline.entries()) {
+                all.add(
+                        List.of(
+                                words.offset(entry.atNs()),
+                                entry.event().node(),
+                                entry.event().component(),
+                                words.sentence(entry.event())));
+            }
+            table(text, all);
+        }
+        return text.toString();
+    }
+
+    /** The first column stands to the right, the last one has no end. */
+    private static void table(StringBuilder text, List<List<String>> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        int columns = rows.getFirst().size();
+        int[] widths = new int[columns];
+        for (List<String> row : rows) {
+            for (int i = 0; i < columns; i++) {
+                widths[i] = Math.max(widths[i], row.get(i).length());
+            }
+        }
+        for (List<String> row : rows) {
+            text.append("  ");
+            for (int i = 0; i < columns; i++) {
+                String blanks = " ".repeat(widths[i] - row.get(i).length());
+                boolean last = i == columns - 1;
+                text.append(i == 0 ? blanks : "")
+                        .append(row.get(i))
+                        .append(i == 0 || last ? "" : blanks)
+                        .append(last ? "\n" : "  ");
+            }
+        }
+    }
+}

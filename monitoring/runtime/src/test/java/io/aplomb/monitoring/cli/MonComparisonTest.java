@@ -1,0 +1,139 @@
+package io.aplomb.monitoring.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Orphans;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchKey;
+import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The same mon.cf under Mon itself and under this program. */
+final class MonComparisonTest {
+
+    private static final String WATCHES =
+            """
+            hostgroup web one two
+
+            watch web
+                service http
+                    description the shop
+                    SHOP=blue
+                    interval 1s
+                    monitor counting.monitor 1,2 one ;;
+                    period wd {Sun-Sat}
+                        alert noting.alert someone -x
+                        upalert noting.alert someone
+                        alertevery 1h
+                    period second: wd {Sun-Sat}
+                        alertafter 2
+                        alert exit=3 noting.alert three
+                        alert exit=4-9 noting.alert four
+                        upalert noting.alert three
+                service sql
+                    interval 1s
+                    monitor counting.monitor 2 two
+                    period wd {Sun-Sat}
+                        numalerts 1
+                        alert noting.alert all
+                        upalert noting.alert all
+                service net
+                    interval 1s
+                    monitor counting.monitor 1,2,3,4,5,6,7,8,9 one
+                    period wd {Sun-Sat}
+                        numalerts 1
+                        alert noting.alert net
+                service behind
+                    interval 1s
+                    monitor counting.monitor 2,3,4 one
+                    depend web:net
+                    period wd {Sun-Sat}
+                        alert noting.alert nobody
+            """;
+
+    private static final List<String> SERVICES = List.of("http", "sql", "net", "behind");
+
+    /** Two failures and a recovery of http are five, sql has two, net one. */
+    private static final int ALERTS = 8;
+
+    private static final long PATIENCE_NS = Duration.ofSeconds(60).toNanos();
+
+    @TempDir private Path folder;
+
+    @Test
+    void alerts_ofServicesThatFailAndComeBack_areThoseOfMon() throws Exception {
+        Path mon = RequiredTool.path("mon");
+        MonSite theirs = MonSite.make(folder.resolve("theirs"), WATCHES);
+        MonSite ours = MonSite.make(folder.resolve("ours"), WATCHES);
+        String port = Integer.toString(Ports.free());
+        Process process =
+                new ProcessBuilder(
+                                mon.toString(),
+                                "-c",
+                                theirs.configuration().toString(),
+                                "-p",
+                                port,
+                                "-t",
+                                port)
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("said").toFile())
+                        .start();
+        try (WatchService changes = folder.getFileSystem().newWatchService();
+                RunningMon running =
+                        new RunningMon(
+                                folder.resolve("run"),
+                                List.of(
+                                        "-c",
+                                        ours.configuration().toString(),
+                                        "--state",
+                                        ours.folder().resolve("kept").toString()))) {
+            for (MonSite site : List.of(theirs, ours)) {
+                var _ = site.state().register(changes, StandardWatchEventKinds.ENTRY_MODIFY);
+            }
+            long endNs = System.nanoTime() + PATIENCE_NS;
+            while (!(isThrough(theirs) && isThrough(ours)) && System.nanoTime() < endNs) {
+                assertThat(running.complaint()).isEmpty();
+                WatchKey changed = changes.poll(5, TimeUnit.SECONDS);
+                if (changed != null) {
+                    var _ = changed.pollEvents();
+                    boolean _ = changed.reset();
+                }
+            }
+        } finally {
+            process.destroy();
+            boolean _ = process.waitFor(10, TimeUnit.SECONDS);
+            Orphans.end(folder);
+        }
+
+        assertThat(theirs.alerts())
+                .as(Files.readString(folder.resolve("said")))
+                .containsOnlyKeys("http", "net", "sql");
+        assertThat(ours.alerts()).isEqualTo(theirs.alerts());
+        for (String service : SERVICES) {
+            // what is known of a dependency at its first call is a matter of chance
+            int from = service.equals("behind") ? 2 : 0;
+            assertThat(ours.monitor(service).subList(from, 3))
+                    .isEqualTo(theirs.monitor(service).subList(from, 3));
+        }
+    }
+
+    /** Each monitor was called three times, and the alerts of that have noted themselves. */
+    private static boolean isThrough(MonSite site) throws IOException {
+        for (String service : SERVICES) {
+            if (site.monitor(service).size() < 3) {
+                return false;
+            }
+        }
+        return site.alerts().values().stream().flatMap(List::stream).mapToInt(List::size).sum()
+                >= ALERTS;
+    }
+}

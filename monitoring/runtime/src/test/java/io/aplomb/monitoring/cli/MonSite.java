@@ -1,0 +1,127 @@
+package io.aplomb.monitoring.cli;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Folders as Mon has them, with a monitor that fails on those calls that it is told, and an alert;
+ * both note how they are called.
+ */
+record MonSite(Path folder) {
+
+    private static final String MONITOR =
+            """
+            #!/bin/sh
+            calls=$MON_STATEDIR/$MON_SERVICE.calls
+            echo >>"$calls"
+            call=$(wc -l <"$calls")
+            called=$(echo "$call: $*"; env | grep ^MON_ | grep -v DIR= | LC_ALL=C sort)
+            printf '%s\\n==\\n' "$called" >>"$MON_STATEDIR/monitors"
+            case ",$1," in *,$call,*) echo "$2 call-$call"; echo "detail of $call"; exit 3;; esac
+            echo "fine $call"
+            """;
+
+    private static final String ALERT =
+            """
+            #!/bin/sh
+            called=$(echo "$*"; env | grep ^MON_ | grep -v DIR= | LC_ALL=C sort; echo; cat)
+            printf '%s\\n==\\n' "$called" >>"$MON_STATEDIR/alerts"
+            """;
+
+    /** Makes one with a mon.cf of those watches. */
+    static MonSite make(Path folder, String watches) throws IOException {
+        MonSite site = new MonSite(folder);
+        for (String name : List.of("mon.d", "alert.d", "state", "log", "kept")) {
+            Files.createDirectories(folder.resolve(name));
+        }
+        site.script("mon.d/counting.monitor", MONITOR);
+        site.script("alert.d/noting.alert", ALERT);
+        Files.createFile(folder.resolve("auth.cf"));
+        String settings =
+                """
+                basedir = %1$s
+                cfbasedir = %1$s
+                mondir = mon.d
+                alertdir = alert.d
+                statedir = state
+                logdir = log
+                authfile = %1$s/auth.cf
+                pidfile = %1$s/pid
+                randstart = 0.01s
+                trapbind = 127.0.0.1
+                """
+                        .formatted(folder);
+        Files.writeString(site.configuration(), settings + "\n" + watches);
+        return site;
+    }
+
+    private void script(String name, String text) throws IOException {
+        Path file = folder.resolve(name);
+        Files.writeString(file, text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    Path configuration() {
+        return folder.resolve("mon.cf");
+    }
+
+    /** Where the scripts note things. */
+    Path state() {
+        return folder.resolve("state");
+    }
+
+    private String noted(String name) throws IOException {
+        Path file = state().resolve(name);
+        return Files.exists(file) ? Files.readString(file, StandardCharsets.UTF_8) : "";
+    }
+
+    /** How the monitor of a service was called, without the times. */
+    List<String> monitor(String service) throws IOException {
+        return each(noted("monitors")).stream()
+                .filter(call -> variable(call, "MON_SERVICE").equals(service))
+                .toList();
+    }
+
+    /**
+     * How alerts were called, without the times: for each service one after the other, but those of
+     * one occasion, which run at the same time, by the alphabet.
+     */
+    Map<String, List<List<String>>> alerts() throws IOException {
+        Map<String, Map<String, TreeSet<String>>> all = new TreeMap<>();
+        for (String call : each(noted("alerts"))) {
+            String occasion = variable(call, "MON_ALERTTYPE") + variable(call, "MON_LAST_SUMMARY");
+            all.computeIfAbsent(variable(call, "MON_SERVICE"), _ -> new LinkedHashMap<>())
+                    .computeIfAbsent(occasion, _ -> new TreeSet<>())
+                    .add(call);
+        }
+        Map<String, List<List<String>>> told = new TreeMap<>();
+        all.forEach(
+                (service, occasions) ->
+                        told.put(service, occasions.values().stream().map(List::copyOf).toList()));
+        return told;
+    }
+
+    private static List<String> each(String noted) {
+        return Arrays.stream(noted.split("(?m)^==\n"))
+                .filter(call -> !call.isBlank())
+                .map(call -> call.replaceAll("\\b\\d{10}\\b", "TIME"))
+                .toList();
+    }
+
+    private static String variable(String call, String name) {
+        return call.lines()
+                .filter(line -> line.startsWith(name + "="))
+                .map(line -> line.substring(name.length() + 1))
+                .findFirst()
+                .orElse("");
+    }
+}

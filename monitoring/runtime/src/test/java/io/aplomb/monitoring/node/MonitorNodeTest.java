@@ -1,0 +1,187 @@
+package io.aplomb.monitoring.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.base.SourcePosition;
+import io.aplomb.monitoring.availability.AvailabilityReport;
+import io.aplomb.monitoring.availability.Figures;
+import io.aplomb.monitoring.availability.Ledger;
+import io.aplomb.monitoring.model.MonitorConfig;
+import io.aplomb.monitoring.model.MonitorSettings;
+import io.aplomb.monitoring.model.MonitorSettings.Places;
+import io.aplomb.monitoring.model.MonitorSettings.Traps;
+import io.aplomb.monitoring.model.Service;
+import io.aplomb.monitoring.model.Service.Invocation;
+import io.aplomb.monitoring.model.Service.Needs;
+import io.aplomb.monitoring.model.Service.Objective;
+import io.aplomb.monitoring.model.Service.Rhythm;
+import io.aplomb.monitoring.model.ServiceName;
+import io.aplomb.monitoring.model.TimePeriod;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedServer;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.apache.commons.codec.digest.Crypt;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Watched services on a machine: what is asked, told and kept. */
+final class MonitorNodeTest {
+
+    private static final ServiceName SHOP = new ServiceName("web", "shop");
+    private static final long PATIENCE_MS = 30_000;
+
+    @TempDir private Path folder;
+
+    private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
+
+    private MonitorConfig config(Optional<String> monitor, int trapPort) {
+        Service service =
+                new Service(
+                        SHOP,
+                        new SourcePosition("mon.cf", 1, 1),
+                        "",
+                        Map.of(),
+                        monitor.map(
+                                words -> {
+                                    List<String> all = List.of(words.split(" "));
+                                    return new Invocation(
+                                            all.getFirst(),
+                                            all.subList(1, all.size()),
+                                            true,
+                                            new SourcePosition("mon.cf", 1, 1));
+                                }),
+                        new Rhythm(monitor.isPresent() ? 20 : 0, 0, 0, 0, 0),
+                        Set.of(),
+                        false,
+                        TimePeriod.NEVER,
+                        Needs.NOTHING,
+                        false,
+                        Optional.empty(),
+                        List.of(),
+                        new Objective("application", 0.9, 0));
+        String here = folder.toString();
+        Places places = new Places(here, here, "", "", "", "", "", "", "");
+        MonitorSettings settings =
+                new MonitorSettings(
+                        places,
+                        0,
+                        0,
+                        10,
+                        false,
+                        TimePeriod.NEVER,
+                        "",
+                        new Traps("127.0.0.1", trapPort));
+        return new MonitorConfig(settings, Map.of("web", List.of("127.0.0.1")), List.of(service));
+    }
+
+    private MonitorNode start(MonitorConfig config, MonitorFiles files) throws IOException {
+        return MonitorNode.start(
+                config,
+                files,
+                (kind, subject, text, _) -> events.add(kind + " " + subject + " " + text),
+                "n1");
+    }
+
+    private String event() throws InterruptedException {
+        return String.valueOf(events.poll(PATIENCE_MS, TimeUnit.MILLISECONDS));
+    }
+
+    /** It is away, there, and away again. */
+    private void goAndComeBack(int port) throws InterruptedException {
+        assertThat(event()).isEqualTo("SERVICE_DOWN web:shop 127.0.0.1");
+        try (ScriptedServer _ = ScriptedServer.listening(port)) {
+            assertThat(event()).startsWith("SERVICE_BACK web:shop");
+        }
+        assertThat(event()).startsWith("SERVICE_DOWN web:shop");
+    }
+
+    private Figures figures(long fromMs, long toMs) throws IOException {
+        AvailabilityReport report =
+                Ledger.read(MonitorFiles.ledger(folder.resolve("kept")), 0).report(fromMs, toMs);
+        return report.services().getFirst().figures();
+    }
+
+    @Test
+    void service_thatComesAndGoes_isToldAndMeasured() throws Exception {
+        long beginMs = System.currentTimeMillis();
+        int port = Ports.free();
+        MonitorConfig config = config(Optional.of("tcp.monitor -p " + port), 0);
+        try (MonitorFiles files = MonitorFiles.open(folder.resolve("kept"));
+                MonitorNode _ = start(config, files)) {
+            goAndComeBack(port);
+        }
+        Figures figures = figures(beginMs, System.currentTimeMillis());
+        assertThat(figures.outages()).isEqualTo(2);
+        assertThat(figures.downMs()).isPositive();
+        assertThat(figures.upMs()).isPositive();
+    }
+
+    /** The files are those that a killed process leaves: no line says that it has ended. */
+    @Test
+    void time_afterAKill_isUnknownAndNotUp() throws Exception {
+        Path kept = Files.createDirectories(folder.resolve("kept"));
+        Path killed = folder.resolve("killed");
+        int port = Ports.free();
+        MonitorConfig config = config(Optional.of("tcp.monitor -p " + port), 0);
+        long beginMs = System.currentTimeMillis();
+        try (MonitorFiles files = MonitorFiles.open(killed);
+                MonitorNode _ = start(config, files)) {
+            goAndComeBack(port);
+            for (String name : List.of("availability", "measured")) {
+                Files.copy(killed.resolve(name), kept.resolve(name));
+            }
+        }
+        long hourMs = 3_600_000;
+        try (MonitorFiles later = MonitorFiles.open(kept)) {
+            later.measured(beginMs + hourMs);
+        }
+        Figures figures = figures(beginMs, beginMs + hourMs);
+        assertThat(figures.upMs()).isPositive();
+        assertThat(figures.unknownMs()).isGreaterThan(hourMs - 3 * PATIENCE_MS);
+    }
+
+    @Test
+    void trap_isTakenFromThoseWhoMaySendIt() throws Exception {
+        Files.writeString(
+                folder.resolve("auth.cf"),
+                "trap section\n127.0.0.1 shop " + Crypt.crypt("secret", "$6$salt") + "\n");
+        try (DatagramSocket client = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            int port = freePort();
+            try (MonitorFiles files = MonitorFiles.open(folder.resolve("kept"));
+                    MonitorNode node = start(config(Optional.empty(), port), files)) {
+                send(client, port, "wrong", 0);
+                send(client, port, "secret", 1);
+                assertThat(event()).isEqualTo("SERVICE_DOWN web:shop out of milk");
+                assertThat(node.views().getFirst().failures()).isEqualTo(1);
+            }
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            return socket.getLocalPort();
+        }
+    }
+
+    private static void send(DatagramSocket client, int port, String password, int status)
+            throws IOException {
+        byte[] trap =
+                "pro='0.3807'\nusr='shop'\npas='%s'\ngrp='web'\nsvc='shop'\nsta='%d'\nsum='out\\20of\\20milk\\0a'\n"
+                        .formatted(password, status)
+                        .getBytes(StandardCharsets.US_ASCII);
+        client.send(new DatagramPacket(trap, trap.length, InetAddress.getLoopbackAddress(), port));
+    }
+}

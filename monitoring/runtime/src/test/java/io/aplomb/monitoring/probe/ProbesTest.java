@@ -1,0 +1,272 @@
+package io.aplomb.monitoring.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.aplomb.monitoring.probe.Probe.Answer;
+import io.aplomb.monitoring.probe.Probe.WordsException;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.RequiredTool;
+import io.aplomb.testkit.ScriptedServer;
+import io.aplomb.testkit.Wire;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each probe against a server that does well, and one that does not. */
+final class ProbesTest {
+
+    private static final String HOST = "127.0.0.1";
+
+    private static Answer ask(String line, String... hosts) throws Exception {
+        List<String> words = List.of(line.split(" "));
+        return Probes.of(words.getFirst(), words.subList(1, words.size()))
+                .orElseThrow()
+                .ask(List.of(hosts));
+    }
+
+    /** Of a server that does this with each connection; the line has a place for its port. */
+    private static Answer ask(String line, Consumer<Wire> script) throws Exception {
+        try (ScriptedServer server = ScriptedServer.running(script)) {
+            return ask(line.formatted(server.port()), HOST);
+        }
+    }
+
+    private static void assertGood(Answer answer) {
+        assertThat(answer.exit()).as(answer.output()).isZero();
+    }
+
+    /** Mon's form: who fails is in the first line, by the alphabet, and why below. */
+    private static void assertBad(Answer answer, String reason) {
+        assertThat(answer.exit()).isEqualTo(1);
+        assertThat(answer.output()).startsWith(HOST + "\n\n").contains(reason);
+    }
+
+    @Test
+    void tcp_ofSeveralHosts_namesThoseThatFail() throws Exception {
+        try (ScriptedServer server = ScriptedServer.running(wire -> {})) {
+            Answer answer = ask("tcp.monitor -p " + server.port(), "127.0.0.3", HOST, "127.0.0.2");
+            assertThat(answer.exit()).isEqualTo(1);
+            assertThat(answer.output())
+                    .startsWith("127.0.0.2 127.0.0.3\n\n127.0.0.1: port")
+                    .contains("127.0.0.2: Connection refused");
+        }
+    }
+
+    @Test
+    void http_looksAtStatusAndContent() throws Exception {
+        assertGood(ask("http.monitor -p %d -u /cart -m shop", wire -> page(wire, "200 OK")));
+        assertBad(
+                ask("http.monitor -p %d -m basket", wire -> page(wire, "200 OK")),
+                "'basket' is not in it");
+        assertBad(ask("http.monitor -p %d", wire -> page(wire, "503 Away")), "HTTP/1.0 503 Away");
+    }
+
+    private static void page(Wire wire, String status) {
+        String _ = wire.readMessage();
+        wire.send("HTTP/1.0 %s\r\n\r\nthe shop\n".formatted(status));
+        wire.close();
+    }
+
+    @Test
+    void smtp_mustSayThatItIsReady() throws Exception {
+        assertGood(
+                ask(
+                        "smtp.monitor -p %d",
+                        wire -> wire.send("220-mail\r\n220 ready\r\n").readToEnd()));
+        assertBad(ask("smtp.monitor -p %d", wire -> wire.send("421 too busy\r\n")), "421 too busy");
+    }
+
+    @Test
+    void mysql_thatTakesNobody_isNotWell() throws Exception {
+        assertGood(
+                ask(
+                        "mysql.monitor --port %d",
+                        wire -> wire.send(packet("\n8.0.36\0rest")).readToEnd()));
+        byte[] refusal = packet("?\20\4Too many connections");
+        refusal[4] = (byte) 0xff;
+        assertBad(
+                ask("mysql.monitor --port %d", wire -> wire.send(refusal).readToEnd()),
+                "Too many connections");
+    }
+
+    private static byte[] packet(String content) {
+        return ((char) content.length() + "\0\0\0" + content).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    @Test
+    void postgresql_thatIsStarting_isNotWell_butOneThatDoesNotKnowUsIs() throws Exception {
+        assertGood(
+                ask(
+                        "postgresql.monitor --port %d",
+                        wire -> wire.send("R\0\0\0\10\0\0\0\0").readToEnd()));
+        assertGood(
+                ask(
+                        "postgresql.monitor --port %d",
+                        wire -> wire.send(error("C28000\0Mno such role\0\0")).readToEnd()));
+        assertBad(
+                ask(
+                        "postgresql.monitor --port %d",
+                        wire ->
+                                wire.send(error("C57P03\0Mthe database system is starting up\0\0"))
+                                        .readToEnd()),
+                "the database system is starting up");
+    }
+
+    private static String error(String fields) {
+        return "E\0\0\0" + (char) (fields.length() + 4) + fields;
+    }
+
+    @Test
+    void ldap_thatTakesABind_isWell() throws Exception {
+        byte[] bound = {0x30, 0x0c, 2, 1, 1, 0x61, 7, 0x0a, 1, 0, 4, 0, 4, 0};
+        Consumer<Wire> server =
+                wire -> {
+                    wire.readBytes(14);
+                    wire.send(bound);
+                    wire.readToEnd();
+                };
+        try (ScriptedServer ldap = ScriptedServer.running(server)) {
+            assertGood(ask("ldap.monitor --port " + ldap.port(), HOST));
+        }
+        assertBad(ask("ldap.monitor --port " + Ports.free(), HOST), "refused");
+    }
+
+    @Test
+    void nameServer_withoutTheName_isNotWell() throws Exception {
+        try (DatagramSocket server =
+                new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+            Thread _ = Thread.ofVirtual().start(() -> answerNames(server));
+            String line = "dns-query.monitor -t 5 -p %d -n ".formatted(server.getLocalPort());
+            assertGood(ask(line + "shop.example", HOST));
+            assertBad(ask(line + "none.example", HOST), "there is no such name (none.example)");
+        }
+    }
+
+    /** The servers are 127.0.0.1, the master, and 127.0.0.2, which has an older zone. */
+    @Test
+    void nameServer_withAnOldZone_isNotWell() throws Exception {
+        try (DatagramSocket master = new DatagramSocket(new InetSocketAddress(HOST, 0));
+                DatagramSocket other =
+                        new DatagramSocket(
+                                new InetSocketAddress("127.0.0.2", master.getLocalPort()))) {
+            Thread _ = Thread.ofVirtual().start(() -> answerZones(master, 7));
+            Thread _ = Thread.ofVirtual().start(() -> answerZones(other, 5));
+            String line =
+                    "dns.monitor -zone shop.example -master %s -port %d"
+                            .formatted(HOST, master.getLocalPort());
+            assertGood(ask(line, HOST));
+            assertGood(ask(line + " -serial_threshold 2", "127.0.0.2"));
+            assertThat(ask(line, HOST, "127.0.0.2").output())
+                    .startsWith("127.0.0.2\n\n127.0.0.1: shop.example\n")
+                    .contains("127.0.0.2: shop.example: it has 5, the master 7");
+        }
+    }
+
+    /** A name that goes on elsewhere, SOA, two more such names, the serial number. */
+    private static void answerZones(DatagramSocket server, int serial) {
+        byte[] zone = {
+            (byte) 0xc0, 12, 0, 6, 0, 1, 0, 0, 0, 9, 0, 24, (byte) 0xc0, 12, 1, 'a', (byte) 0xc0, 12
+        };
+        answer(
+                server,
+                question -> {
+                    ByteBuffer answer = ByteBuffer.allocate(question.length + zone.length + 20);
+                    answer.put(question).put(zone).putInt(serial);
+                    return answer.put(2, (byte) 0x84).put(3, (byte) 0).put(7, (byte) 1).array();
+                });
+    }
+
+    /** The answer is the question with another head: one answer, or error 3. */
+    private static void answerNames(DatagramSocket server) {
+        answer(
+                server,
+                question -> {
+                    boolean known = question[13] == 's';
+                    question[2] = (byte) 0x81;
+                    question[3] = (byte) (known ? 0x80 : 0x83);
+                    question[7] = (byte) (known ? 1 : 0);
+                    return question;
+                });
+    }
+
+    private static void answer(DatagramSocket server, UnaryOperator<byte[]> answers) {
+        try {
+            while (true) {
+                DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+                server.receive(packet);
+                packet.setData(answers.apply(Arrays.copyOf(packet.getData(), packet.getLength())));
+                server.send(packet);
+            }
+        } catch (IOException closed) {
+            return;
+        }
+    }
+
+    @Test
+    void certificate_thatEndsSoon_isTold(@TempDir Path folder) throws Exception {
+        String openssl = RequiredTool.path("openssl").toString();
+        Process made =
+                openssl(
+                        folder,
+                        openssl
+                                + " req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem"
+                                + " -days 9 -subj /CN=shop -addext subjectAltName=IP:127.0.0.1");
+        String said = new String(made.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(made.waitFor()).as(said).isZero();
+        int port = Ports.free();
+        Process server =
+                openssl(
+                        folder,
+                        openssl
+                                + " s_server -www -cert cert.pem -key key.pem -accept 127.0.0.1:"
+                                + port);
+        try (BufferedReader out = server.inputReader()) {
+            assertThat(out.lines().anyMatch("ACCEPT"::equals)).isTrue();
+            String line = "sslcert.monitor -p %d -d ".formatted(port);
+            assertGood(ask(line + "3", HOST));
+            assertBad(ask(line + "30", HOST), "its certificate expires at ");
+        } finally {
+            server.destroy();
+        }
+    }
+
+    private static Process openssl(Path folder, String line) throws IOException {
+        return new ProcessBuilder(line.split(" "))
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+    }
+
+    @Test
+    void machine_belowItsLimits_isWell() throws Exception {
+        assertGood(ask("memory.monitor 100"));
+        assertThat(ask("memory.monitor 0").exit()).isEqualTo(1);
+        assertGood(ask("ps.monitor nobody-is-called-so:0-0"));
+        assertThat(ask("ps.monitor nobody-is-called-so:1-").output())
+                .startsWith("nobody-is-called-so:0\n");
+        assertGood(ask("freespace.monitor /proc:0"));
+        assertThat(ask("freespace.monitor /nowhere:10%").output())
+                .startsWith("/nowhere is not a mount point");
+    }
+
+    @Test
+    void words_thatAProbeDoesNotKnow_areToldBeforeItRuns() {
+        assertThatThrownBy(() -> ask("tcp.monitor -x 3"))
+                .isInstanceOf(WordsException.class)
+                .hasMessage("it does not know -x; its options are -p -t");
+        assertThatThrownBy(() -> ask("tcp.monitor -p 70000")).hasMessage("70000 is no port");
+    }
+}

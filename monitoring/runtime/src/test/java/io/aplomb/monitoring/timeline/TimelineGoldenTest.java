@@ -1,0 +1,103 @@
+package io.aplomb.monitoring.timeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.Phase;
+import io.aplomb.host.events.EventHistory;
+import io.aplomb.monitoring.incident.Timeline;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What is told of recorded and written histories: {@code NAME.jsonl} holds the events, {@code
+ * NAME.en.txt} and {@code NAME.fr.txt} the timelines.
+ */
+class TimelineGoldenTest {
+
+    private static final TimelineWords ENGLISH = new TimelineWords(false, ZoneOffset.UTC);
+    private static final TimelineWords FRENCH = new TimelineWords(true, ZoneOffset.UTC);
+
+    private static Path file(String name) throws URISyntaxException {
+        URL url = Objects.requireNonNull(TimelineGoldenTest.class.getResource(name), name);
+        return Path.of(url.toURI());
+    }
+
+    private static List<Timeline> read(String name) throws IOException, URISyntaxException {
+        return Timeline.of(EventHistory.read(List.of(file(name + ".jsonl"))));
+    }
+
+    private static String text(List<Timeline> told, TimelineWords words, boolean events) {
+        return told.stream()
+                .map(each -> TimelineText.of(each, words, events))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"balancers", "switchover", "cluster"})
+    void history_isToldAsBefore(String name) throws Exception {
+        List<Timeline> told = read(name);
+        assertThat(text(told, ENGLISH, name.equals("cluster")))
+                .isEqualTo(Files.readString(file(name + ".en.txt")));
+        assertThat(text(told, FRENCH, false)).isEqualTo(Files.readString(file(name + ".fr.txt")));
+    }
+
+    @Test
+    void gravest_isWhatClientsFelt_notWhatWasAwayLongest() throws Exception {
+        assertThat(read("unfelt").getFirst().outage().orElseThrow().ms()).hasValue(11_000);
+        assertThat(
+                        Timelines.gravest(
+                                List.of(file("unfelt.jsonl"), file("balancers.jsonl")), 0, false))
+                .contains("348 ms without good answers");
+    }
+
+    @Test
+    void programs_areToldTheTextsOfBothLanguages() throws Exception {
+        Timeline told = read("balancers").getFirst();
+        String json = TimelineJson.of(List.of(told));
+        for (TimelineWords words : List.of(ENGLISH, FRENCH)) {
+            assertThat(json).contains(words.cost(told)).contains(words.summary(told));
+            told.steps().forEach(step -> assertThat(json).contains(words.sentence(step)));
+        }
+    }
+
+    @Test
+    void guide_showsWhatTheProgramPrints() throws Exception {
+
+        String guide = Files.readString(Path.of("..", "docs", "timeline.md"));
+        assertThat(guide).contains("```\n" + text(read("balancers"), ENGLISH, false) + "```");
+    }
+
+    @Test
+    void everyKindAndPhase_hasWordsInBothLanguages() {
+        for (TimelineWords words : List.of(ENGLISH, FRENCH)) {
+            for (EventKind kind : EventKind.values()) {
+                assertThat(words.say(kind.name(), "subject", "node", "1 ms", "start")).isNotBlank();
+            }
+            for (Phase phase : Phase.values()) {
+                assertThat(words.phase(phase)).isNotBlank();
+            }
+        }
+    }
+
+    @Test
+    void page_escapesWhatOthersWrote() throws Exception {
+        List<Timeline> told = read("switchover");
+        String page = TimelineHtml.of(told, FRENCH);
+        assertThat(page)
+                .startsWith("<!DOCTYPE html>\n<html lang=\"fr\">")
+                .contains("prefers-color-scheme:dark", "&lt;b&gt;")
+                .doesNotContain("<b>", "http-equiv", "<script", "src=");
+        assertThat(TimelineHtml.of(List.of(), ENGLISH)).contains("No incident is known.");
+    }
+}

@@ -1,5 +1,0 @@
-/** Responses kept in memory: a bounded store, and the policy of {@code cache} sections on it. */
-@NullMarked
-package io.aplomb.proxy.cache;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The program's own requests, by the {@code httpclient.*} settings (manual 3.1). */
-@NullMarked
-package io.aplomb.proxy.httpclient;
-
-import org.jspecify.annotations.NullMarked;

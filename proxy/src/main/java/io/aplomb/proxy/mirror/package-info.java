@@ -1,5 +1,0 @@
-/** {@code http-request mirror}: copies of requests, for which no client ever waits. */
-@NullMarked
-package io.aplomb.proxy.mirror;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,297 @@
+package io.aplomb.system;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import io.aplomb.system.machine.Browser;
+import io.aplomb.system.machine.Browser.Page;
+import io.aplomb.system.machine.Origin;
+import io.aplomb.testkit.Chromium;
+import io.aplomb.testkit.Ports;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What an administrator does on a day that is not quiet, through the console's pages in a real
+ * browser: on a load balancer with two web servers, and the monitor that watches them.
+ */
+@Timeout(180)
+class AdministratorsDayTest {
+
+    private static final int LIMIT_S = 60;
+    private static final Pattern PLACE = Pattern.compile("The console is at (\\S+)");
+
+    @TempDir private Path folder;
+
+    private final List<Closeable> open = new ArrayList<>();
+    private Browser client;
+    private int shopPort;
+    private int web2Port;
+    private Origin web2;
+    private Chromium browser;
+    private String console;
+
+    @BeforeEach
+    void start() throws Exception {
+        client = new Browser(SSLContext.getDefault());
+        int web1Port = Ports.free();
+        web2Port = Ports.free();
+        shopPort = Ports.free();
+        open.add(Origin.listening("web1", "127.0.0.1", web1Port, null));
+        web2 = Origin.listening("web2", "127.0.0.1", web2Port, null);
+        open.add(() -> web2.close());
+        browser = Chromium.start(folder.resolve("browser"));
+        open.add(browser::close);
+
+        Path balancer = folder.resolve("haproxy.cfg");
+        var _ = Files.writeString(balancer, configuration(web1Port));
+        Path monitor = folder.resolve("mon.cf");
+        var _ = Files.writeString(monitor, monitoring());
+        var _ =
+                launch(
+                        "proxy",
+                        "-db",
+                        "-p",
+                        folder.resolve("proxy.pid").toString(),
+                        "-f",
+                        balancer.toString());
+        var _ = launch("mon", monitor.toString());
+        console = place(launch("console", "--listen", "127.0.0.1:0"));
+    }
+
+    private String configuration(int web1Port) {
+        return """
+        defaults
+            mode http
+            timeout connect 30s
+            timeout client 30s
+            timeout server 30s
+        frontend www
+            bind 127.0.0.1:%d
+            default_backend shop
+        backend shop
+            balance roundrobin
+            server web1 127.0.0.1:%d check inter 200ms
+            server web2 127.0.0.1:%d check inter 200ms
+        """
+                .formatted(shopPort, web1Port, web2Port);
+    }
+
+    private String monitoring() {
+        return """
+        hostgroup web 127.0.0.1
+        watch web
+            service second
+                interval 1s
+                monitor aplomb:http.monitor -p %d
+                APLOMB_TARGET=99.9%%
+                period wd {Sun-Sat}
+                    alert file.alert %s
+        """
+                .formatted(web2Port, folder.resolve("alerts"));
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        Collections.reverse(open);
+        for (Closeable each : open) {
+            each.close();
+        }
+    }
+
+    @Test
+    void day_isManagedFromTheConsole() throws Exception {
+        logIn();
+        seeServerDie();
+        readTimeline();
+        drain();
+        applyAndRollBack();
+        readAvailability();
+        addAndDeleteByScript();
+        seeBalancerDie();
+        assertThat(browser.problems()).isEmpty();
+    }
+
+    private void logIn() throws Exception {
+        browser.go(console);
+        browser.await("Token");
+        browser.problems(); // it asked who we are, and that was refused
+        Path token = folder.resolve("state/console/admin-token");
+        browser.fill("input[name=token]", Files.readString(token).strip());
+        browser.press("Log in");
+        browser.await("All is well");
+        browser.await("shop");
+    }
+
+    private void seeServerDie() throws IOException {
+        web2.close();
+        browser.await("shop/web2 is down; 1 of 2 servers serve");
+        browser.await("web/second is down");
+        assertThat(names()).containsOnly("web1");
+    }
+
+    private void readTimeline() throws IOException {
+        browser.press("Incidents");
+        // Who noticed first, balancer or monitor, heads the incident.
+        browser.await("shop/web2");
+        web2 = Origin.listening("web2", "127.0.0.1", web2Port, null);
+        browser.press("Platform");
+        browser.await("All is well");
+    }
+
+    private void drain() throws IOException {
+        browser.pressIn(".lane.servers", "web1");
+        browser.pressIn("dialog footer", "Drain");
+        browser.await("Drain shop/web1?");
+        assertThat(names()).as("nothing is done before the answer").contains("web1", "web2");
+        browser.pressIn("dialog footer", "Drain");
+        browser.pressIn("dialog footer", "Close");
+        browser.until("it drains", () -> browser.text(".lane.servers").contains("DRAIN"));
+        assertThat(names()).containsOnly("web2");
+        browser.pressIn(".lane.servers", "web1");
+        browser.pressIn("dialog footer", "Ready");
+        browser.pressIn("dialog footer", "Ready");
+        browser.pressIn("dialog footer", "Close");
+        browser.await("All is well");
+    }
+
+    private void applyAndRollBack() throws IOException {
+        browser.press("Configuration");
+        browser.pressIn(".desk nav ul", "alone");
+        browser.until("its text", () -> draft().contains("default_backend shop"));
+        String before = draft();
+        String rule = "http-response set-header x-tried yes";
+        write(before.replace("balance roundrobin", "balance roundrobin\n    " + rule));
+        browser.press("Apply");
+        browser.fill("input[name=why]", "try it");
+        browser.pressIn("dialog footer", "Apply");
+        browser.pressIn("dialog footer", "Close");
+        browser.until("it is history", () -> browser.text(".versions").contains("try it"));
+        assertThat(page().head()).contains("x-tried: yes");
+
+        browser.press("Go back to it 1");
+        browser.pressIn("dialog footer", "Go back");
+        browser.pressIn("dialog footer", "Close");
+        browser.until("the text of before", () -> draft().equals(before));
+        assertThat(page().head()).doesNotContain("x-tried");
+    }
+
+    private void readAvailability() {
+        browser.press("Availability");
+        browser.until("figures", () -> browser.texts(".availabilities tbody tr").size() == 2);
+        assertThat(browser.text(".availabilities tbody tr")).contains("web/second");
+        assertThat(browser.text(".availabilities td:nth-of-type(5)")).as("outages").isEqualTo("1");
+    }
+
+    /** A script does not pause between one step and the next. */
+    private void addAndDeleteByScript() throws Exception {
+        post(
+                "servers/shop",
+                "{\"name\": \"web3\", \"address\": \"127.0.0.1:%d\"}".formatted(web2Port));
+        post("servers/shop/web3/maintenance", "{}");
+        post("servers/shop/web3/delete", "{}");
+    }
+
+    private void post(String path, String json) throws Exception {
+        String token = Files.readString(folder.resolve("state/console/admin-token")).strip();
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create(console).resolve("/api/v1/" + path))
+                        .header("Authorization", "Bearer " + token)
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(json))
+                        .build();
+        try (HttpClient script = HttpClient.newHttpClient()) {
+            HttpResponse<String> answer =
+                    script.send(request, HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        }
+    }
+
+    private void seeBalancerDie() throws IOException {
+        browser.press("Platform");
+        long pid = Long.parseLong(Files.readString(folder.resolve("proxy.pid")).strip());
+        assertThat(ProcessHandle.of(pid).orElseThrow().destroyForcibly()).isTrue();
+        browser.await("The proxy process on alone has died");
+        browser.await("No load balancer runs");
+    }
+
+    private String draft() {
+        return browser.run("return document.querySelector('#draft')?.value ?? ''").toString();
+    }
+
+    private void write(String text) {
+        browser.run(
+                "const area = document.querySelector('#draft');area.value = "
+                        + new Gson().toJson(text)
+                        + ";area.dispatchEvent(new Event('input'));");
+    }
+
+    private Page page() throws IOException {
+        return client.get("http://127.0.0.1:" + shopPort + "/", "");
+    }
+
+    /** Who answers four clients in a row. */
+    private List<String> names() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            names.add(page().firstLine());
+        }
+        return names;
+    }
+
+    /** A process of this machine; its log. */
+    private Path launch(String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Launcher.built().toString()));
+        command.addAll(List.of(words));
+        Path log = folder.resolve(words[0] + ".log");
+        var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().put("APLOMB_STATE", folder.resolve("state").toString());
+        builder.environment().put("APLOMB_RUN", folder.resolve("run").toString());
+        builder.environment().put("APLOMB_NODE", "alone");
+        builder.environment().put("APLOMB_EVENTS", folder.resolve("events").toString());
+        Process process = builder.redirectOutput(log.toFile()).start();
+        open.add(
+                () -> {
+                    process.destroy();
+                    process.onExit().orTimeout(LIMIT_S, SECONDS).join();
+                });
+        return log;
+    }
+
+    private String place(Path log) {
+        List<String> found = new ArrayList<>();
+        browser.until(
+                "a console",
+                () -> {
+                    Matcher matcher = PLACE.matcher(text(log));
+                    return matcher.find() && found.add(matcher.group(1));
+                });
+        return found.getFirst();
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException unreadable) {
+            throw new AssertionError(file.toString(), unreadable);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code aplomb configuration} with a load balancer that runs, as its page shows it. */
+@Timeout(240)
+class ConfigurationTest {
+    private static final String PAGE = "docs/configuration.md";
+    private static final String PORT = "8080";
+    private static final String PROMPT = "$ ";
+
+    private static final Pattern TIME =
+            Pattern.compile("20\\d\\d-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d");
+
+    @TempDir private Path folder;
+
+    private final int port = Ports.free();
+
+    @Test
+    void sessionOfThePage_isWhatAPersonSees() throws Exception {
+        var _ = RequiredTool.path("curl");
+        Files.createSymbolicLink(folder.resolve("aplomb"), Launcher.built());
+        String text = DocumentedFile.text(PAGE, "haproxy.cfg").replace(PORT, "" + port);
+        List<String> page = session();
+        try (RunningProxy proxy = RunningProxy.serving(folder, text, port, environment())) {
+            // It serves clients before it opens its desk to commands.
+            Path desk = folder.resolve("run/proxy-" + proxy.process().pid() + ".sock");
+            Patience.await("its desk", () -> Files.exists(desk), desk::toString);
+            StringBuilder seen = new StringBuilder();
+            for (String line : page) {
+                if (line.startsWith(PROMPT)) {
+                    seen.append(line).append('\n').append(run(line.substring(PROMPT.length())));
+                }
+            }
+            assertThat(withoutTimes(likeAPage(seen.toString())))
+                    .as(proxy.log())
+                    .isEqualTo(withoutTimes(String.join("\n", page) + "\n"));
+        }
+    }
+
+    /** The lines of all blocks in which somebody types, in their order. */
+    private static List<String> session() throws IOException {
+        return Pattern.compile("```\n(\\$ .*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(ProjectFolder.root().resolve(PAGE)))
+                .results()
+                .flatMap(block -> block.group(1).lines())
+                .toList();
+    }
+
+    private static String withoutTimes(String text) {
+        return TIME.matcher(text).replaceAll("TIME");
+    }
+
+    /** It has no tabs, and no blanks at the end of a line. */
+    private String likeAPage(String text) {
+        return text.replace(folder.toString(), "/etc/haproxy")
+                .replace("" + port, PORT)
+                .replace("\t", "  ")
+                .replaceAll("(?m) +$", "");
+    }
+
+    private Map<String, String> environment() {
+        return Map.of(
+                "PATH",
+                folder + ":" + System.getenv("PATH"),
+                "APLOMB_STATE",
+                folder.resolve("state").toString(),
+                "APLOMB_RUN",
+                folder.resolve("run").toString(),
+                "APLOMB_EVENTS",
+                "off",
+                "APLOMB_NODE",
+                "lb1",
+                "SUDO_USER",
+                "anna");
+    }
+
+    private String run(String command) throws IOException, InterruptedException {
+        ProcessBuilder shell =
+                new ProcessBuilder("sh", "-c", command.replace(PORT, "" + port))
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true);
+        shell.environment().putAll(environment());
+        Process process = shell.start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        int _ = process.waitFor();
+        return output;
+    }
+}

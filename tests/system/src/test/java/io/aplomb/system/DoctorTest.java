@@ -1,0 +1,113 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.ProjectFolder;
+import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredTool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The way there and back of docs/doctor.md, on a machine with a network and an /etc of its own. */
+@Timeout(200)
+class DoctorTest {
+    private static final String PAGE = "docs/doctor.md";
+    private static final int LIMIT_S = 180;
+
+    /** Its files are listed before and after; shadow's tools keep a copy of their last file. */
+    private static final String MACHINE =
+            """
+            hostname lb1
+            cp -a /etc etc
+            trap 'umount -l /etc; rm -rf etc' EXIT
+            mount --make-rprivate /
+            mount --bind etc /etc
+            mkdir -p /etc/haproxy /etc/aplomb
+            rm -rf /etc/keepalived
+            cp haproxy.cfg /etc/haproxy/
+            cp system.conf /etc/aplomb/
+            nft 'table inet filter { chain input { type filter hook input priority 0; policy drop; }; }'
+            state() {
+                hostname
+                find /etc -type f ! -name '*-' -exec sha256sum {} + | sort
+                cat /proc/sys/net/ipv4/ip_nonlocal_bind
+                nft list ruleset
+            }
+            state > before
+            aplomb doctor > sick || true
+            aplomb system diff > diff
+            aplomb system apply
+            aplomb system diff > rest
+            aplomb doctor > well
+            echo 'bind' >> /etc/haproxy/haproxy.cfg
+            state > applied
+            ! aplomb system apply 2> refused
+            state | cmp applied -
+            cp haproxy.cfg /etc/haproxy/
+            aplomb system undo
+            state > after
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void pageIsFollowed_machineIsWellAndThenAsItWas() throws Exception {
+        RequiredRights.root();
+        for (String tool : List.of("unshare", "nft", "useradd")) {
+            var _ = RequiredTool.path(tool);
+        }
+        var _ = Files.createSymbolicLink(folder.resolve("aplomb"), Launcher.built());
+        write("haproxy.cfg", DocumentedFile.text(PAGE, "/etc/haproxy/haproxy.cfg"));
+        write(
+                "system.conf",
+                "hostname balancer1\nopen tcp 9100\nhost 10.0.0.9 backup\nuser checks\n");
+        write("machine.sh", MACHINE);
+
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                "unshare", "--net", "--mount", "--uts", "sh", "-eu", "machine.sh")
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("said").toFile());
+        builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
+        builder.environment().put("APLOMB_STATE", folder.resolve("state/cluster").toString());
+        builder.environment().put("LANG", "C.UTF-8");
+        // eight short calls: the better compiler costs more time than it saves
+        builder.environment().put("APLOMB_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        Process machine = builder.start();
+        boolean ended = machine.waitFor(LIMIT_S, TimeUnit.SECONDS);
+        machine.destroyForcibly();
+
+        assertThat(ended && machine.exitValue() == 0).as(read("said")).isTrue();
+        assertThat(read("sick")).contains(shown());
+        assertThat(read("diff"))
+                .contains("+balancer1", "+net.ipv4.ip_nonlocal_bind = 1", "+10.0.0.9 backup");
+        assertThat(read("rest")).isEmpty();
+        assertThat(read("well")).contains("errors: 0");
+        assertThat(read("refused")).contains("/etc/haproxy/haproxy.cfg:11:");
+        assertThat(read("after")).isEqualTo(read("before"));
+    }
+
+    /** What the page shows that the doctor says. */
+    private static String shown() throws Exception {
+        String page = Files.readString(ProjectFolder.root().resolve(PAGE));
+        String start = "$ aplomb doctor\n";
+        String answer = page.substring(page.indexOf(start) + start.length());
+        String block = answer.substring(0, answer.indexOf("```"));
+        assertThat(block).contains("nonlocal-bind");
+        return block;
+    }
+
+    private void write(String name, String text) throws Exception {
+        var _ = Files.writeString(folder.resolve(name), text);
+    }
+
+    private String read(String name) throws Exception {
+        return Files.readString(folder.resolve(name));
+    }
+}

@@ -1,0 +1,65 @@
+package io.aplomb.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.ProjectFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** ./aplomb, made ready before the first test that needs it. */
+final class Launcher {
+    private static @Nullable Path ready;
+
+    private Launcher() {}
+
+    /** The script, with the jar behind it up to date and its cache trained: it starts at once. */
+    static synchronized Path built() {
+        Path launcher = ready;
+        if (launcher == null) {
+            Path root = ProjectFolder.root();
+            launcher = root.resolve("aplomb");
+            succeed(launcher.toString(), "--version");
+            if (!hasCache(root.resolve("app/target"))) {
+                succeed(
+                        "sh",
+                        root.resolve("build-tools/train-cache.sh").toString(),
+                        System.getProperty("java.home"),
+                        root.resolve("app/target/aplomb.jar").toString());
+            }
+            ready = launcher;
+        }
+        return launcher;
+    }
+
+    /** Whether there is one, for this jar. */
+    private static boolean hasCache(Path target) {
+        try {
+            Path cache = target.resolve("aplomb.aot");
+            return Files.exists(cache)
+                    && Files.getLastModifiedTime(cache)
+                                    .compareTo(
+                                            Files.getLastModifiedTime(target.resolve("aplomb.jar")))
+                            >= 0;
+        } catch (IOException failure) {
+            throw new AssertionError("the jar is not there", failure);
+        }
+    }
+
+    private static void succeed(String... command) {
+        try {
+            Process process =
+                    new ProcessBuilder(command)
+                            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                            .redirectError(ProcessBuilder.Redirect.INHERIT)
+                            .start();
+            assertThat(process.waitFor()).as(command[0]).isZero();
+        } catch (IOException failure) {
+            throw new AssertionError("the launcher does not start", failure);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError("interrupted while the launcher was made ready", stopped);
+        }
+    }
+}

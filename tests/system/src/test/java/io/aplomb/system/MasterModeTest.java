@@ -1,0 +1,239 @@
+package io.aplomb.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.Wire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The proxy as a service manager and an administrator start, steer and replace it. */
+@Timeout(300)
+class MasterModeTest {
+    @TempDir private Path folder;
+    private final int port = Ports.free();
+    private final List<Process> started = new ArrayList<>();
+    private final Map<String, String> environment = new HashMap<>();
+
+    @AfterEach
+    void end() throws InterruptedException {
+        for (Process each : started) {
+            each.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void master_startedAsDebianDoes_staysInFrontAndHandsItsSocketsOver() throws Exception {
+        Process first =
+                start(
+                        "daemon\n ulimit-n 900\n set-dumpable",
+                        "-Ws -n 77 -N 33 -S DIR/user,level,user -S DIR/first");
+        awaitSocket("user");
+        awaitSocket("first");
+        assertThat(ask("user", "show cli level")).isEqualTo("user\n\n");
+        assertThat(ask("first", "@1 show info; @1 show stat; @1 show env"))
+                .contains(
+                        "Pid: " + first.pid() + "\n",
+                        "Maxconn: 77\n",
+                        "Ulimit-n: 900\n",
+                        "f,FRONTEND,,,0,0,33,",
+                        "HAPROXY_MWORKER=1",
+                        "HAPROXY_MASTER_CLI=unix@" + folder);
+        assertThat(Files.readString(Path.of("/proc/" + first.pid() + "/limits")))
+                .containsPattern("Max core file size +(\\w+) +\\1 ");
+
+        signal(first, "-TTOU", "PAUSED");
+        signal(first, "-TTIN", "OPEN");
+
+        String replace = "-W -S DIR/second -x DIR/first -sf " + first.pid();
+        assertThat(start("user nobody-of-that-name", replace).waitFor()).isOne();
+        assertThat(start("ulimit-n 2147483647", replace).waitFor()).isOne();
+        String foreign =
+                "uid 65534\nbackend b\n source 0.0.0.0 usesrc clientip\n server s 127.0.0.1:1";
+        assertThat(start(foreign, replace).waitFor()).isOne();
+        assertThat(said())
+                .contains(
+                        "there is no user", "Cannot raise FD limit", "'usesrc' in 'b' needs root");
+        assertThat(ask("first", "reload")).startsWith("Success=1");
+
+        // With noreuseport it cannot bind by itself.
+        Process second = start("ulimit-n 2147483647\n no strict-limits", replace);
+        awaitSocket("second");
+        assertThat(first.waitFor()).isZero();
+        try (Wire client = ScriptedClient.connect(port)) {
+            assertThat(client.send("GET / HTTP/1.0\r\n\r\n").readHead())
+                    .contains("x-pid: " + second.pid());
+        }
+    }
+
+    @Test
+    void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
+            throws Exception {
+        assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
+        Path pem = Launcher.built().resolveSibling("proxy/src/test/resources/tls/self-pkcs8.pem");
+        Path closed = chmod(Files.createDirectory(folder.resolve("closed")), "rwx------");
+        Path hidden = Files.copy(pem, closed.resolve("hidden.pem"));
+        Path secret = chmod(Files.copy(pem, folder.resolve("secret.pem")), "rw-------");
+        chmod(folder, "rwxr-xr-x");
+        for (Path needed :
+                List.of(folder, Launcher.built(), Path.of(System.getProperty("java.home")))) {
+            for (Path part = needed.toRealPath(); part != null; part = part.getParent()) {
+                assumeTrue(
+                        Files.getPosixFilePermissions(part)
+                                .contains(PosixFilePermission.OTHERS_EXECUTE),
+                        part + " is closed to other users");
+            }
+        }
+        Process proxy =
+                start(
+                        "uid 65534\n gid 65534\nfrontend tls\n bind 127.0.0.1:%d ssl crt %s crt %s crt %s"
+                                .formatted(Ports.free(), secret, hidden, closed),
+                        "-S DIR/master");
+        Path config = chmod(folder.resolve("0.cfg"), "rw-------");
+        awaitSocket("master");
+        Patience.await(
+                "root is given up",
+                () -> text(Path.of("/proc/" + proxy.pid() + "/status")).contains("Uid:\t65534"),
+                this::said);
+
+        assertThat(ask("master", "reload"))
+                .startsWith("Success=1")
+                .contains(hidden + " is still the file")
+                .doesNotContain(secret + " is still");
+
+        for (Path written : List.of(hidden, secret)) {
+            Files.writeString(written, "no certificate");
+            assertThat(ask("master", "reload"))
+                    .startsWith("Success=0")
+                    .contains(written.toString());
+            Files.writeString(written, Files.readString(pem) + "\n");
+            assertThat(ask("master", "reload")).startsWith("Success=1");
+        }
+
+        Files.delete(secret);
+        chmod(Files.copy(pem, secret), "rw-------");
+        assertThat(ask("master", "reload"))
+                .startsWith("Success=0")
+                .contains(secret + " has changed since it was read");
+
+        chmod(secret, "rw-r--r--");
+        assertThat(ask("master", "reload")).startsWith("Success=1");
+
+        Files.writeString(config, Files.readString(config).replace("hidden.pem", "new.pem"));
+        assertThat(ask("master", "reload"))
+                .startsWith("Success=0")
+                .contains("new.pem': Permission denied");
+    }
+
+    private void signal(Process process, String signal, String status) throws Exception {
+        assertThat(
+                        new ProcessBuilder("kill", signal, Long.toString(process.pid()))
+                                .start()
+                                .waitFor())
+                .isZero();
+        Patience.await(
+                status,
+                () -> ask("first", "@1 show stat").contains("," + status + ","),
+                this::said);
+    }
+
+    private static Path chmod(Path path, String mode) throws IOException {
+        return Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(mode));
+    }
+
+    /** As where {@code /tmp} is mounted {@code noexec}. Only a process of its own shows that. */
+    @Test
+    void proxy_withoutNettysNativeLibrary_serves() throws Exception {
+        environment.put("JAVA_TOOL_OPTIONS", "-Dio.netty.transport.noNative=true");
+        start("", "-W -S DIR/master");
+        awaitSocket("master");
+        try (Wire client = ScriptedClient.connect(port)) {
+            assertThat(client.send("GET / HTTP/1.0\r\n\r\n").readHead()).contains(" 204 ");
+        }
+    }
+
+    private Process start(String global, String options) throws IOException {
+        Path file =
+                Files.writeString(
+                        folder.resolve(started.size() + ".cfg"),
+                        """
+                global
+                    noreuseport
+                    nbthread 2
+                    %s
+                frontend f
+                    mode http
+                    timeout client 1m
+                    bind 127.0.0.1:%d
+                    http-request return status 204 hdr x-pid %%pid
+                """
+                                .formatted(global, port));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(Launcher.built().toString(), "proxy", "-f", file.toString()));
+        for (String word : options.split(" ")) {
+            command.add(word.replace("DIR", folder.toString()));
+        }
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        started.add(
+                builder.redirectErrorStream(true)
+                        .redirectOutput(
+                                ProcessBuilder.Redirect.appendTo(folder.resolve("said").toFile()))
+                        .start());
+        return started.getLast();
+    }
+
+    private void awaitSocket(String name) throws Exception {
+        Patience.await(name + " listens", () -> answers(name), this::said);
+    }
+
+    /** Its file is there before it listens. */
+    private boolean answers(String socket) {
+        try {
+            return !ask(socket, "show cli level").isEmpty();
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private String said() {
+        return text(folder.resolve("said"));
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private String ask(String socket, String line) throws IOException {
+        try (SocketChannel channel =
+                SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve(socket)))) {
+            channel.write(UTF_8.encode(line + "\n"));
+            channel.shutdownOutput();
+            return new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.aplomb.system;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.testkit.RequiredTool;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** {@code php-fpm} with a few workers on a unix socket in a folder, and scripts beside it. */
+final class PhpApplication implements Closeable {
+
+    private static final int LIMIT_S = 60;
+    private static final int PROBE_MS = 20;
+    private static final Path PROGRAMS = Path.of("/usr/sbin");
+
+    private final Process process;
+    private final Path folder;
+
+    private PhpApplication(Process process, Path folder) {
+        this.process = process;
+        this.folder = folder;
+    }
+
+    static PhpApplication start(Path folder) throws IOException, InterruptedException {
+        String user = System.getProperty("user.name");
+        Path configuration = folder.resolve("php-fpm.conf");
+        Path log = folder.resolve("php-fpm.log");
+        Files.writeString(
+                configuration,
+                """
+                [global]
+                error_log = %s
+                daemonize = no
+                [www]
+                user = %s
+                listen = %s
+                pm = static
+                pm.max_children = 8
+                ping.path = /ping
+                """
+                        .formatted(log, user, folder.resolve("php.sock")));
+        PhpApplication application =
+                new PhpApplication(
+                        new ProcessBuilder(
+                                        program().toString(),
+                                        "--no-php-ini",
+                                        "--allow-to-run-as-root",
+                                        "--fpm-config",
+                                        configuration.toString())
+                                .redirectErrorStream(true)
+                                .redirectOutput(folder.resolve("php-fpm.out").toFile())
+                                .start(),
+                        folder);
+        try {
+            application.awaitSocket();
+        } catch (AssertionError | IOException | InterruptedException failure) {
+            application.close();
+            throw failure;
+        }
+        return application;
+    }
+
+    /** Distributions put the version into its name. */
+    private static Path program() throws IOException {
+        try (Stream<Path> programs = Files.list(PROGRAMS)) {
+            return programs.filter(path -> path.getFileName().toString().startsWith("php-fpm"))
+                    .findFirst()
+                    .orElseGet(() -> RequiredTool.path("php-fpm"));
+        }
+    }
+
+    private void awaitSocket() throws IOException, InterruptedException {
+        long deadlineNs = System.nanoTime() + SECONDS.toNanos(LIMIT_S);
+        while (!Files.exists(socket())) {
+            assertThat(process.isAlive() && System.nanoTime() < deadlineNs)
+                    .as(Files.readString(folder.resolve("php-fpm.out")))
+                    .isTrue();
+            // A pause; ends early only with the process.
+            boolean _ = process.waitFor(PROBE_MS, MILLISECONDS);
+        }
+    }
+
+    Path socket() {
+        return folder.resolve("php.sock");
+    }
+
+    @Override
+    public void close() {
+        // Its workers end with it only when it is asked.
+        process.destroy();
+        process.onExit().orTimeout(LIMIT_S, SECONDS).join();
+    }
+}

@@ -1,0 +1,285 @@
+package io.aplomb.system;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.aplomb.linux.Custody;
+import io.aplomb.linux.DescriptorPassing;
+import io.aplomb.linux.Descriptors;
+import io.aplomb.linux.Processes;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ScriptedClient;
+import io.aplomb.testkit.Wire;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What stays root beside a proxy with a {@code user}: what it hands out, and what it does not. */
+@Timeout(300)
+class PorterTest {
+    private static final int USER = 65_534;
+    private static final int OTHERS_ENTER = 01;
+
+    @TempDir private Path folder;
+    private final int port = Ports.free();
+    private final int tlsPort = Ports.free();
+    private final List<Process> started = new ArrayList<>();
+    private Path closed;
+    private Path own;
+
+    @BeforeEach
+    void lay() throws IOException {
+        assumeTrue(Processes.getuid() == 0, "needs root");
+        assumeTrue(Processes.canSpawnAlone(), "needs glibc 2.34");
+        mode(folder, 0755);
+        Path jar = Launcher.built().resolveSibling("app/target/aplomb.jar");
+        for (Path needed : List.of(folder, jar, Path.of(System.getProperty("java.home")))) {
+            assumeUsable(needed);
+        }
+        closed = mode(Files.createDirectory(folder.resolve("closed")), 0700);
+        mode(Files.createDirectory(folder.resolve("conf.d")), 0755);
+        own = mode(Files.createDirectory(folder.resolve("own")), 0755);
+        Files.setAttribute(own, "unix:uid", USER);
+    }
+
+    private static void assumeUsable(Path needed) throws IOException {
+        try {
+            Path real = new Custody(USER).resolve(needed);
+            for (Path part = real.getParent(); part != null; part = part.getParent()) {
+                int mode = (int) Files.getAttribute(part, "unix:mode");
+                assumeTrue((mode & OTHERS_ENTER) != 0, part + " is closed to other users");
+            }
+        } catch (Custody.Breach breach) {
+            abort(String.valueOf(breach.getMessage()));
+        }
+    }
+
+    @AfterEach
+    void end() throws InterruptedException {
+        for (Process each : started) {
+            each.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void reload_withWhatOnlyRootHas_takesItUp() throws Exception {
+        Path live = link("closed/live.pem", secret("closed/1.pem", pem("self-pkcs8")));
+        Path map = secret("closed/a.map", "/ one");
+        Path seen = secret("seen.pem", pem("self-pkcs8"));
+        String lines = "bind 127.0.0.1:%d ssl crt %s crt %s".formatted(tlsPort, live, seen);
+        configure("a", port, map, lines);
+        Process proxy = start();
+        ProcessHandle porter = porterOf(proxy);
+        String first = serial(live);
+
+        link("closed/live.pem", secret("closed/2.pem", pem("site-pkcs1")));
+        secret("closed/a.map", "/ two");
+        int low = IntStream.range(700, 1024).filter(Ports::isFree).findFirst().orElseThrow();
+        Path more = mode(Files.createDirectory(closed.resolve("more")), 0700);
+        Path added = secret("closed/more/new.pem", pem("other-sec1"));
+        Path users = mode(Files.writeString(own.resolve("own.pem"), pem("self-pkcs8")), 0644);
+        configure(
+                "b",
+                low,
+                map,
+                "bind 127.0.0.1:%d ssl crt %s crt %s".formatted(Ports.free(), users, more));
+        assertThat(ask("reload")).startsWith("Success=1").doesNotContain("WARNING");
+        assertThat(serial(live)).isNotEqualTo(first);
+        assertThat(get(port)).contains("x-map: two");
+        assertThat(get(low)).contains("x-map: two");
+
+        secret("seen.pem", pem("other-sec1"));
+        Patience.await("the watch", () -> serial(seen).equals(serial(added)), this::said);
+
+        Files.delete(map);
+        assertThat(ask("reload")).startsWith("Success=0").contains("cannot read the map file");
+
+        proxy.destroyForcibly();
+        Patience.await("the porter ends", () -> porter.info().command().isEmpty(), this::said);
+    }
+
+    @Test
+    void proxy_inOtherHands_getsOnlyWhatRootsConfigurationNames() throws Exception {
+        Path loot = secret("closed/loot", "/ loot");
+        Path list = mode(Files.writeString(own.resolve("list"), ""), 0644);
+        Path planted = mode(Files.writeString(own.resolve("planted.map"), "/ one"), 0644);
+        Path site = secret("closed/site.pem", pem("self-pkcs8"));
+        Path authority = secret("closed/ca.pem", pem("ca"));
+        secret("closed/ca.pem.key", "/ loot");
+        String lines =
+                "bind 127.0.0.1:%d ssl crt %s crt-list %s ca-file %s"
+                        .formatted(tlsPort, site, list, authority);
+        Path config = configure("a", port, planted, lines);
+        ProcessHandle porter = porterOf(start());
+        assertThat(Path.of("/proc/" + porter.pid() + "/environ"))
+                .content(ISO_8859_1)
+                .doesNotContain("java.io.tmpdir");
+
+        link("own/planted.map", loot);
+        Files.writeString(list, loot + "\n");
+        Path trace = folder.resolve("trace");
+        assertThat(errands(porter, "files " + loot, "$(>" + trace + ") `>" + trace + "`"))
+                .contains(pem("self-pkcs8"), "of another version")
+                .doesNotContain("/ loot");
+        assertThat(trace).doesNotExist();
+        assertThat(ask("reload"))
+                .startsWith("Success=0")
+                .contains("not read as root: " + own + " belongs to the 'user'");
+
+        configure("a", port, loot, "bind 127.0.0.1:1");
+        Files.setAttribute(config, "unix:uid", USER);
+        assertThat(ask("reload"))
+                .startsWith("Success=0")
+                .contains("no file was read as root: " + config + " belongs to the 'user'");
+
+        porter.destroyForcibly();
+        Patience.await("the porter ends", () -> porter.info().command().isEmpty(), this::said);
+        assertThat(ask("reload")).startsWith("Success=0").contains("the porter has ended");
+        assertThat(get(port)).contains("x-map: one");
+    }
+
+    /** All that a twin of the porter answers to these lines. */
+    private static String errands(ProcessHandle porter, String... lines) throws IOException {
+        String command =
+                Files.readString(Path.of("/proc/" + porter.pid() + "/cmdline"), ISO_8859_1);
+        Descriptors.Pipe pipe = Descriptors.pipe();
+        List<Integer> pair = DescriptorPassing.packetPair();
+        int twin =
+                Processes.spawnAlone(
+                        "/bin/sh",
+                        List.of(command.substring(0, command.length() - 1).split("\0", -1)),
+                        Processes.environment(),
+                        pipe.readFd(),
+                        pair.getLast());
+        Descriptors.write(pipe.writeFd(), (String.join("\n", lines) + "\n").getBytes(UTF_8));
+        for (int descriptor : List.of(pipe.readFd(), pipe.writeFd(), pair.getLast())) {
+            Descriptors.close(descriptor);
+        }
+        StringBuilder all = new StringBuilder();
+        byte[] packet;
+        do {
+            packet = Descriptors.read(pair.getFirst(), 1 << 16);
+            all.append(new String(packet, ISO_8859_1));
+        } while (packet.length > 0);
+        Descriptors.close(pair.getFirst());
+        Processes.await(twin);
+        return all.toString();
+    }
+
+    private Path configure(String name, int listening, Path map, String more) throws IOException {
+        return secret(
+                "conf.d/" + name + ".cfg",
+                """
+                global
+                    uid %d
+                    gid %d
+                    nbthread 2
+                frontend %s
+                    mode http
+                    timeout client 1m
+                    bind 127.0.0.1:%d
+                    %s
+                    http-request return status 204 hdr x-map %%[path,map(%s)]
+                """
+                        .formatted(USER, USER, name, listening, more, map));
+    }
+
+    /** A new file for root alone takes the name. */
+    private Path secret(String name, String text) throws IOException {
+        Path fresh = mode(Files.writeString(folder.resolve("fresh"), text), 0600);
+        return Files.move(fresh, folder.resolve(name), ATOMIC_MOVE);
+    }
+
+    private Path link(String name, Path target) throws IOException {
+        Path fresh = Files.createSymbolicLink(folder.resolve("fresh"), target);
+        return Files.move(fresh, folder.resolve(name), ATOMIC_MOVE);
+    }
+
+    private static Path mode(Path path, int mode) throws IOException {
+        return Files.setAttribute(path, "unix:mode", mode);
+    }
+
+    private static String pem(String name) {
+        return text(
+                Launcher.built().resolveSibling("proxy/src/test/resources/tls/" + name + ".pem"));
+    }
+
+    private Process start() throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                                Launcher.built().toString(),
+                                "proxy",
+                                "-Ws",
+                                "-f",
+                                folder.resolve("conf.d").toString(),
+                                "-S",
+                                folder.resolve("master").toString())
+                        .redirectErrorStream(true)
+                        .redirectOutput(folder.resolve("said").toFile());
+        // Root would unpack its libraries there, and load what the user has put in their place.
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Djava.io.tmpdir=" + own);
+        Process proxy = builder.start();
+        started.add(proxy);
+        Patience.await(
+                "root is given up",
+                () -> text(Path.of("/proc/" + proxy.pid() + "/status")).contains("Uid:\t" + USER),
+                this::said);
+        return proxy;
+    }
+
+    private static ProcessHandle porterOf(Process proxy) {
+        return proxy.children().findFirst().orElseThrow();
+    }
+
+    private String serial(Path certificate) throws IOException {
+        return ask("@1 show ssl cert " + certificate)
+                .lines()
+                .filter(line -> line.startsWith("Serial"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String get(int listening) throws IOException {
+        try (Wire client = ScriptedClient.connect(listening)) {
+            return client.send("GET / HTTP/1.0\r\n\r\n").readHead();
+        }
+    }
+
+    private String ask(String line) throws IOException {
+        try (SocketChannel channel =
+                SocketChannel.open(UnixDomainSocketAddress.of(folder.resolve("master")))) {
+            channel.write(UTF_8.encode(line + "\n"));
+            channel.shutdownOutput();
+            return new String(Channels.newInputStream(channel).readAllBytes(), UTF_8);
+        }
+    }
+
+    private String said() {
+        return text(folder.resolve("said"));
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

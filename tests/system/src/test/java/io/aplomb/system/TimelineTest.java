@@ -1,0 +1,190 @@
+package io.aplomb.system;
+
+import static io.aplomb.system.VirtualIp.ADDRESS;
+import static io.aplomb.system.VirtualIp.FAST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.balancer.expr.convert.Json;
+import io.aplomb.balancer.expr.convert.Json.Items;
+import io.aplomb.balancer.expr.convert.Json.Members;
+import io.aplomb.balancer.expr.convert.Json.Numeral;
+import io.aplomb.balancer.expr.convert.Json.Text;
+import io.aplomb.base.Check;
+import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Two machines share an address: the first has a web server, the second a load balancer before two
+ * of them on a third machine, where a client is, too. The cable of the first one is cut, then a web
+ * server is killed; the timeline tells both.
+ */
+@Timeout(120)
+class TimelineTest {
+
+    private static final String CUT = "the cable of the first machine is cut";
+    private static final String KILLED = "a web server is killed";
+
+    private static final String BALANCER =
+            """
+            defaults
+                mode http
+                timeout connect 1s
+                timeout client 5s
+                timeout server 5s
+                retries 3
+                retry-on all-retryable-errors
+                option redispatch 1
+            frontend web
+                bind :80
+                default_backend app
+            backend app
+                server web1 192.168.1.13:8081 check inter 500ms fall 2
+                server web2 192.168.1.13:8082 check inter 500ms fall 2
+            """;
+
+    @TempDir private Path folder;
+
+    @Test
+    void failures_areToldFromTheirCauseToTheFirstGoodAnswer() throws Exception {
+        try (Lan lan = new Lan(folder, 3)) {
+            LabProcess _ = web(lan, 1, 80);
+            LabProcess web1 = web(lan, 3, 8081);
+            LabProcess _ = web(lan, 3, 8082);
+            Path balancer = Files.writeString(folder.resolve("haproxy.cfg"), BALANCER);
+            LabProcess _ = aplomb(lan, 2, "proxy", "-db", "-f", balancer.toString());
+            router(lan, 1);
+            router(lan, 2);
+            lan.awaitOnlyHolder(1, 2, ADDRESS);
+            lan.await("all run", () -> count("process-started") == 3);
+            LabProcess _ = aplomb(lan, 3, "probe", "http://" + ADDRESS + "/");
+            lan.await("somebody asks", () -> count("probe-started") == 1);
+
+            int answers = count("answers-back");
+            note(lan, CUT);
+            String _ = lan.ip(1, "link set eth0 down");
+            lan.await("answers are back", () -> count("answers-back") > answers);
+            note(lan, KILLED);
+            web1.kill();
+            lan.await("that is noticed", () -> count("server-down") == 1);
+
+            Map<String, Members> told = told(lan);
+            isTakeover(Check.present(told.get(CUT), CUT));
+            isFailedServer(Check.present(told.get(KILLED), KILLED));
+        }
+    }
+
+    private static void isTakeover(Members told) {
+        assertThat(texts(told, "phases", "phase"))
+                .containsExactly("cause", "detection", "address", "answer");
+        // three adverts of 100 ms have to be missing; beyond that only a busy computer
+        assertThat(member(told, "outageMs"))
+                .isInstanceOfSatisfying(
+                        Numeral.class,
+                        ms -> assertThat(Long.parseLong(ms.digits())).isBetween(200L, 20_000L));
+    }
+
+    private static void isFailedServer(Members told) {
+        assertThat(texts(told, "phases", "phase")).startsWith("cause", "detection");
+        assertThat(texts(told, "lost", "subject")).containsExactly("app/web1");
+        assertThat(((Members) member(told, "requests")).byName())
+                .as("%s", told)
+                .doesNotContainKey("failed");
+    }
+
+    private static Json.Node member(Members of, String name) {
+        return Check.present(of.byName().get(name), name);
+    }
+
+    /** A member of each object in a list. */
+    private static List<String> texts(Members told, String list, String name) {
+        return ((Items) member(told, list))
+                .items().stream()
+                        .map(each -> ((Text) member((Members) each, name)).text())
+                        .toList();
+    }
+
+    /** The incidents by their causes. */
+    private Map<String, Members> told(Lan lan) throws Exception {
+        Map<String, Members> told = new HashMap<>();
+        Items all = (Items) Json.read(lan.run(3, words(3, "timeline", "--json")));
+        for (Json.Node each : Check.present(all, "incidents").items()) {
+            told.put(texts((Members) each, "phases", "subject").getFirst(), (Members) each);
+        }
+        assertThat(told).containsKeys(CUT, KILLED);
+        return told;
+    }
+
+    private void router(Lan lan, int machine) throws IOException {
+        Path file = folder.resolve(machine + ".conf");
+        Path _ = Files.writeString(file, VirtualIp.router(200 - 50 * machine, FAST));
+        String pid = lan.pidFile(machine).toString();
+        LabProcess _ = aplomb(lan, machine, "vrrp", "-n", "-f", file.toString(), "-p", pid);
+    }
+
+    private void note(Lan lan, String text) throws Exception {
+        assertThat(lan.run(3, words(3, "timeline", "--note", text))).isEmpty();
+    }
+
+    private LabProcess aplomb(Lan lan, int machine, String... words) throws IOException {
+        return lan.start(machine, words[0], words(machine, words));
+    }
+
+    /** The program, on a machine with a name; all write to one folder. */
+    private String[] words(int machine, String... words) {
+        List<String> all = new ArrayList<>();
+        all.add("env");
+        all.add("APLOMB_EVENTS=" + folder.resolve("events"));
+        all.add("APLOMB_NODE=" + (machine < 3 ? "lb" + machine : "client"));
+        all.add(Launcher.built().toString());
+        all.addAll(List.of(words));
+        return all.toArray(String[]::new);
+    }
+
+    /** How many events of a kind were written. */
+    private int count(String kind) throws IOException {
+        int count = 0;
+        try (DirectoryStream<Path> files =
+                Files.newDirectoryStream(folder.resolve("events"), "*.jsonl")) {
+            for (Path file : files) {
+                for (String line : Files.readAllLines(file)) {
+                    count += line.contains("\"kind\":\"" + kind + '"') ? 1 : 0;
+                }
+            }
+        }
+        return count;
+    }
+
+    private LabProcess web(Lan lan, int machine, int port) throws IOException {
+        Path home = Files.createDirectories(folder.resolve("web" + port));
+        Path configuration =
+                Files.writeString(
+                        home.resolve("nginx.conf"),
+                        """
+                        daemon off;
+                        master_process off;
+                        pid %1$s/pid;
+                        error_log %1$s/error.log;
+                        events {}
+                        http {
+                            access_log off;
+                            client_body_temp_path %1$s; proxy_temp_path %1$s;
+                            fastcgi_temp_path %1$s; uwsgi_temp_path %1$s; scgi_temp_path %1$s;
+                            server { listen %2$d; return 200 "%2$d"; }
+                        }
+                        """
+                                .formatted(home, port));
+        String nginx = RequiredTool.path("nginx").toString();
+        return lan.start(machine, "web" + port, nginx, "-c", configuration.toString());
+    }
+}

@@ -1,0 +1,71 @@
+package io.aplomb.system;
+
+import static io.aplomb.system.VirtualIp.ADDRESS;
+import static io.aplomb.system.VirtualIp.FAST;
+import static io.aplomb.system.VirtualIp.router;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.lab.machine.Signal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** {@code --watch-proxy}: the virtual IP is where the proxy serves. */
+@Timeout(240)
+@Execution(ExecutionMode.CONCURRENT)
+class VirtualIpProxyTest {
+
+    @TempDir private Path folder;
+
+    @Test
+    void address_leavesAMachineWhoseProxyHangsOrIsGone() throws Exception {
+        try (Lan lan = new Lan(folder, 2)) {
+            Path socket = folder.resolve("proxy.sock");
+            LabProcess proxy = proxy(lan, socket);
+            LabProcess _ = lan.aplomb(1, router(150, FAST), "--watch-proxy", socket.toString());
+            LabProcess _ = lan.aplomb(2, router(100, FAST));
+            lan.awaitOnlyHolder(1, 2, ADDRESS);
+
+            proxy.signal(Signal.STOP);
+            lan.awaitOnlyHolder(2, 2, ADDRESS);
+            proxy.signal(Signal.CONT);
+            lan.awaitOnlyHolder(1, 2, ADDRESS);
+
+            assertThat(lan.said(1, "the proxy at " + socket + " is down")).isPositive();
+            proxy.signal(Signal.KILL);
+            lan.awaitOnlyHolder(2, 2, ADDRESS);
+        }
+    }
+
+    private LabProcess proxy(Lan lan, Path socket) throws Exception {
+        Path configuration =
+                Files.writeString(
+                        folder.resolve("haproxy.cfg"),
+                        """
+                        global
+                            stats socket %s
+                        defaults
+                            mode http
+                            timeout connect 1s
+                            timeout client 1s
+                            timeout server 1s
+                        frontend web
+                            bind :8080
+                            http-request return status 200
+                        """
+                                .formatted(socket));
+        return lan.start(
+                1,
+                "proxy",
+                Launcher.built().toString(),
+                "proxy",
+                "-db",
+                "-f",
+                configuration.toString());
+    }
+}

@@ -1,0 +1,250 @@
+package io.aplomb.system.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.net.IpNetwork;
+import io.aplomb.lab.Lab;
+import io.aplomb.lab.Lab.Settings;
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.lab.machine.LabProcess;
+import io.aplomb.lab.machine.Outcome;
+import io.aplomb.lab.topology.FileSource;
+import io.aplomb.lab.topology.MachinePlan;
+import io.aplomb.lab.topology.MachinePlan.Endpoint;
+import io.aplomb.lab.topology.MachinePlan.PlacedFile;
+import io.aplomb.lab.topology.MachinePlan.ServicePlan;
+import io.aplomb.lab.topology.Topology;
+import io.aplomb.testkit.Patience;
+import io.aplomb.testkit.Patience.Probe;
+import io.aplomb.testkit.RequiredRights;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Machines on which this program runs as a cluster, a client beside them, and what may happen to
+ * them: deaths, freezes, cuts. The n-th machine has the host number 10 + n on each network, the
+ * client 200 on the first one, where it is also the power switch that {@code fence_lab} asks.
+ */
+public final class ClusterLab implements AutoCloseable {
+    private static final String CLIENT = "client";
+    private static final int CLIENT_NUMBER = 200;
+    private static final int FIRST_NUMBER = 11;
+    private static final int POWER_PORT = 623;
+    private static final int LOG_TAIL_CHARACTERS = 6000;
+    private static final int LOG_ERRORS = 3;
+
+    private final Path folder;
+    private final Path aplomb;
+    private final Lab lab;
+    private final Map<String, LabProcess> daemons = new ConcurrentHashMap<>();
+
+    private final PowerSwitch power;
+
+    private ClusterLab(Path folder, Path aplomb, Lab lab) throws IOException {
+        this.folder = folder;
+        this.aplomb = aplomb;
+        this.lab = lab;
+        ServerSocketChannel outlet = lab.machine(CLIENT).call(ServerSocketChannel::open);
+        this.power = PowerSwitch.serve(outlet.bind(new InetSocketAddress(POWER_PORT)), this);
+    }
+
+    /**
+     * Boots the machines; nothing of this program runs yet.
+     *
+     * @param aplomb the launcher
+     * @param names of the machines, by which they also find each other
+     * @param networks the first three bytes of each, as {@code 192.168.1.}
+     */
+    public static ClusterLab boot(
+            Path folder, Path aplomb, List<String> names, List<String> networks) throws Exception {
+        RequiredRights.root();
+        for (String tool : List.of("ip", "nft", "nsenter", "socat", "unshare")) {
+            var _ = RequiredTool.path(tool);
+        }
+        List<MachinePlan> machines = new ArrayList<>();
+        for (String name : names) {
+            int number = FIRST_NUMBER + machines.size();
+            machines.add(plan(name, addresses(networks, number), folder.resolve(name)));
+        }
+        machines.add(MachinePlan.of(CLIENT, addresses(networks.subList(0, 1), CLIENT_NUMBER)));
+        Map<String, IpNetwork> lans = new LinkedHashMap<>();
+        networks.forEach(each -> lans.put(each, IpNetwork.parse(each + "0/24")));
+        Topology topology = new Topology("cluster", "", "", lans, machines, Map.of(), List.of());
+        Settings settings = new Settings(folder, aplomb, List.of(Resources.folder()), _ -> {});
+        ClusterLab lab = new ClusterLab(folder, aplomb, Lab.up(topology, settings));
+        for (LabMachine machine : lab.machines()) {
+            machine.setVariable("APLOMB_STATE", machine.folder().resolve("state").toString());
+        }
+        return lab;
+    }
+
+    private static Map<String, IpAddress> addresses(List<String> networks, int number) {
+        Map<String, IpAddress> addresses = new LinkedHashMap<>();
+        networks.forEach(each -> addresses.put(each, IpAddress.parse(each + number)));
+        return addresses;
+    }
+
+    private static MachinePlan plan(String name, Map<String, IpAddress> addresses, Path disk) {
+        // As whoever installs machines leaves it, so that they know each other.
+        PlacedFile token = new PlacedFile("/etc/aplomb/token", new FileSource.Text("lab\n"));
+        return new MachinePlan(
+                name,
+                "",
+                addresses,
+                List.of(token),
+                List.of(),
+                List.of(
+                        // What Aplomb keeps in /run where it has a machine to itself.
+                        new ServicePlan(
+                                "run",
+                                "rm -rf " + disk.resolve("state/run"),
+                                true,
+                                Optional.empty()),
+                        // What clients talk to, on all addresses: each line comes back.
+                        new ServicePlan(
+                                "echo",
+                                "exec socat TCP4-LISTEN:7,fork,reuseaddr EXEC:cat",
+                                false,
+                                Optional.of(new Endpoint(Optional.empty(), 7)))),
+                List.of());
+    }
+
+    public List<LabMachine> machines() {
+        return lab.machines().stream().filter(each -> !each.name().equals(CLIENT)).toList();
+    }
+
+    public LabMachine machine(String name) {
+        return lab.machine(name);
+    }
+
+    /** What the power switch was told to do: {@code off n2}. */
+    public List<String> powerOrders() {
+        return power.orders();
+    }
+
+    /** Where a test keeps what all machines are to see. */
+    public Path shared() {
+        return folder;
+    }
+
+    /** A connection of the client, not yet made. */
+    SocketChannel clientChannel() throws IOException {
+        return lab.machine(CLIENT).call(SocketChannel::open);
+    }
+
+    /** Has the client take what is posted to this port of it. */
+    public HookReceiver takeHooks(int port) throws IOException {
+        ServerSocketChannel listener = lab.machine(CLIENT).call(ServerSocketChannel::open);
+        return new HookReceiver(listener.bind(new InetSocketAddress(port)));
+    }
+
+    /** Runs this program on a machine to its end. */
+    public Outcome ask(LabMachine machine, String... words) throws IOException {
+        List<String> command = new ArrayList<>(List.of(aplomb.toString()));
+        command.addAll(List.of(words));
+        return machine.run(command);
+    }
+
+    /** Runs this program on a machine, which must succeed; what it printed. */
+    public String tell(LabMachine machine, String... words) throws IOException {
+        Outcome outcome = ask(machine, words);
+        assertThat(outcome.exitCode())
+                .as("%s: %s: %s", machine.name(), String.join(" ", words), outcome.output())
+                .isZero();
+        return outcome.output();
+    }
+
+    /** Starts the daemon of a machine. */
+    public LabProcess startDaemon(LabMachine machine) throws IOException {
+        LabProcess daemon = machine.start(aplomb.toString(), "daemon");
+        daemons.put(machine.name(), daemon);
+        return daemon;
+    }
+
+    /** The daemon of a machine that was started last. */
+    public LabProcess daemon(LabMachine machine) {
+        return Objects.requireNonNull(daemons.get(machine.name()), machine.name());
+    }
+
+    /** Boots a machine whose power was off, and starts its daemon. */
+    public void bootAgain(LabMachine machine) throws IOException {
+        machine.boot();
+        startDaemon(machine);
+    }
+
+    /** Its addresses, as {@code cluster setup} takes them. */
+    static List<String> addressWords(LabMachine machine) {
+        return machine.networks().stream().map(each -> "addr=" + machine.address(each)).toList();
+    }
+
+    /** Pulls all cables of a machine. */
+    public void isolate(LabMachine machine) throws IOException {
+        lab.isolate(machine);
+    }
+
+    /** Pulls one cable of a machine. */
+    public void unplug(LabMachine machine, int network) throws IOException {
+        lab.unplug(machine, network);
+    }
+
+    /** Loses on all networks what one machine sends to another one; the way back stays open. */
+    public void loseFrames(LabMachine from, LabMachine to) throws IOException {
+        lab.loseFrames(from, to);
+    }
+
+    /** Puts all cables in again, and loses nothing any more. */
+    public void heal() throws IOException {
+        lab.heal();
+    }
+
+    /** Waits until something is so; tells all logs when it is not. */
+    public void await(String wanted, Probe probe) throws Exception {
+        Patience.await(wanted, probe, this::logs);
+    }
+
+    /** The first errors and then the ends of all logs, for one who looks why something failed. */
+    public String logs() {
+        StringBuilder errors = new StringBuilder();
+        StringBuilder all = new StringBuilder();
+        try (Stream<Path> files = Files.walk(folder, 2)) {
+            for (Path file : (Iterable<Path>) files.sorted()::iterator) {
+                if (file.toString().endsWith(".log")) {
+                    String text = Files.readString(file);
+                    Path name = folder.relativize(file);
+                    text.lines()
+                            .filter(line -> line.contains(" ERROR "))
+                            .limit(LOG_ERRORS)
+                            .forEach(line -> errors.append(name + ": " + line + "\n"));
+                    int from = Math.max(0, text.length() - LOG_TAIL_CHARACTERS);
+                    all.append("== ").append(name).append('\n');
+                    all.append(text, from, text.length()).append('\n');
+                }
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+        return errors.append(all).toString();
+    }
+
+    /** Takes all machines away, with all that runs on them. */
+    @Override
+    public void close() throws IOException {
+        power.close();
+        lab.close();
+    }
+}

@@ -1,0 +1,52 @@
+package io.aplomb.system.cluster;
+
+import io.aplomb.lab.machine.LabMachine;
+import io.aplomb.testkit.RequiredTool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * A clock of a machine's own, by libfaketime: it shows the right time until {@link #jump}. Clocks
+ * that only measure durations are left alone, as they are when an administrator sets a clock.
+ */
+public final class MachineClock {
+    private static final String FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketimeMT.so.1";
+
+    private final Path folder;
+
+    private MachineClock(Path folder) {
+        this.folder = folder;
+    }
+
+    /** The one that a machine was given. */
+    public static MachineClock of(LabMachine machine) {
+        return new MachineClock(machine.folder());
+    }
+
+    /** Gives one to all programs that are started on a machine from now on. */
+    public static MachineClock give(LabMachine machine) throws IOException {
+        var _ = RequiredTool.path("faketime");
+        MachineClock clock = of(machine);
+        clock.jump(0);
+        machine.setVariable("LD_PRELOAD", FAKETIME);
+        machine.setVariable("FAKETIME_TIMESTAMP_FILE", clock.file().toString());
+        machine.setVariable("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+        // else waits of a Java machine take twice as long and most of a processor
+        machine.setVariable("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+        machine.setVariable("FAKETIME_CACHE_DURATION", "1");
+        return clock;
+    }
+
+    /** Sets the clock wrong by so many seconds; programs see it within a second. */
+    public void jump(long seconds) throws IOException {
+        Path next = folder.resolve("clock.next");
+        var _ = Files.writeString(next, "%+ds\n".formatted(seconds));
+        var _ = Files.move(next, file(), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path file() {
+        return folder.resolve("clock");
+    }
+}

@@ -1,0 +1,51 @@
+package io.aplomb.vip.cli;
+
+import io.aplomb.base.Bytes;
+import io.aplomb.vip.keepalived.KeepalivedFiles;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The files of this machine, for the reader of configurations.
+ *
+ * @param instead octets that count instead of those of a file, by its name
+ */
+public record KeepalivedDisk(Map<String, byte[]> instead) implements KeepalivedFiles {
+
+    /** As they are. */
+    public KeepalivedDisk() {
+        this(Map.of());
+    }
+
+    @Override
+    public Content read(String path) {
+        byte[] given = instead.get(path);
+        if (given != null) {
+            return new Content.Octets(Bytes.of(given));
+        }
+        try {
+            return new Content.Octets(Bytes.of(Files.readAllBytes(Path.of(path))));
+        } catch (NoSuchFileException absent) {
+            return new Content.Unreadable("No such file or directory");
+        } catch (AccessDeniedException refused) {
+            return new Content.Unreadable("Permission denied");
+        } catch (IOException failure) {
+            return new Content.Unreadable(String.valueOf(failure.getMessage()));
+        }
+    }
+
+    @Override
+    public List<String> list(String directory) {
+        try (Stream<Path> entries = Files.list(Path.of(directory))) {
+            return entries.map(entry -> String.valueOf(entry.getFileName())).toList();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package io.aplomb.vip.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.linux.Poller;
+import io.aplomb.linux.RawSocket;
+import io.aplomb.linux.SystemCallException;
+import io.aplomb.vip.model.Instance;
+import io.aplomb.vip.model.Transport;
+import io.aplomb.vip.model.VrrpConfig;
+import io.aplomb.vip.vrrp.wire.AdvertReader;
+import io.aplomb.vip.vrrp.wire.Datagram;
+import io.aplomb.vip.vrrp.wire.Reading;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Hears for a while which virtual routers others have on the networks of a configuration, whatever
+ * their numbers, and how the instances here would take it. IPv4 only. Needs CAP_NET_RAW.
+ */
+public final class AdvertEar {
+    private static final int AF_INET = 2;
+    private static final int SOL_SOCKET = 1;
+    private static final int SO_BINDTODEVICE = 25;
+    private static final int IPPROTO_IP = 0;
+    private static final int IP_ADD_MEMBERSHIP = 35;
+    private static final int IP_MREQN_BYTES = 12;
+    private static final int COUNT_OFFSET = 3;
+    private static final int ADDRESSES_OFFSET = 8;
+    private static final int PRIORITY_OFFSET = 2;
+    private static final int IPV4_BYTES = 4;
+
+    /** More machines than this on one network have something to say within some seconds. */
+    private static final int MAX_ADVERTS = 1000;
+
+    private final String interfaceName;
+    private final RawSocket socket;
+
+    private AdvertEar(String interfaceName, RawSocket socket) {
+        this.interfaceName = interfaceName;
+        this.socket = socket;
+    }
+
+    /**
+     * What was heard from another machine, each sender and router once.
+     *
+     * @param trouble why the instance here with its number throws it away; empty where it counts or
+     *     there is no such instance
+     */
+    public record Heard(
+            String interfaceName,
+            IpAddress source,
+            int virtualRouterId,
+            int priority,
+            List<IpAddress> addresses,
+            String trouble) {
+        /** Keeps a copy. */
+        public Heard {
+            addresses = List.copyOf(addresses);
+        }
+    }
+
+    /** Listens for as long as is said. */
+    public static List<Heard> listen(VrrpConfig config, Duration time)
+            throws SystemCallException, SocketException {
+        List<AdvertEar> ears = new ArrayList<>();
+        try (Poller poller = Poller.open()) {
+            for (String name : interfaces(config)) {
+                NetworkInterface there = NetworkInterface.getByName(name);
+                if (there != null) {
+                    ears.add(open(there, groups(config, name)));
+                }
+            }
+            return ears.isEmpty() ? List.of() : listen(ears, poller, config, time);
+        } finally {
+            ears.forEach(ear -> ear.socket.close());
+        }
+    }
+
+    private static Set<String> interfaces(VrrpConfig config) {
+        Set<String> names = new HashSet<>();
+        for (Instance instance : config.instances()) {
+            if (instance.interfaceName() != null && !instance.v6()) {
+                names.add(instance.interfaceName());
+            }
+        }
+        return names;
+    }
+
+    private static Set<IpAddress> groups(VrrpConfig config, String name) {
+        Set<IpAddress> groups = new HashSet<>();
+        for (Instance instance : config.instances()) {
+            if (name.equals(instance.interfaceName())
+                    && instance.transport() instanceof Transport.Multicast(var group)
+                    && !group.v6()) {
+                groups.add(group);
+            }
+        }
+        return groups;
+    }
+
+    private static AdvertEar open(NetworkInterface there, Set<IpAddress> groups)
+            throws SystemCallException {
+        RawSocket socket = RawSocket.open(AF_INET, RawSocket.SOCK_RAW, AdvertSocket.PROTOCOL_VRRP);
+        try {
+            for (IpAddress group : groups) {
+                byte[] membership = new byte[IP_MREQN_BYTES];
+                ByteBuffer.wrap(membership)
+                        .order(ByteOrder.nativeOrder())
+                        .put(group.toBytes())
+                        .putInt(0)
+                        .putInt(there.getIndex());
+                socket.option(IPPROTO_IP, IP_ADD_MEMBERSHIP, membership);
+            }
+            socket.option(SOL_SOCKET, SO_BINDTODEVICE, (there.getName() + '\0').getBytes(UTF_8));
+            return new AdvertEar(there.getName(), socket);
+        } catch (SystemCallException refused) {
+            socket.close();
+            throw refused;
+        }
+    }
+
+    private static List<Heard> listen(
+            List<AdvertEar> ears, Poller poller, VrrpConfig config, Duration time)
+            throws SystemCallException, SocketException {
+        Set<IpAddress> own = ownAddresses();
+        Set<String> known = new HashSet<>();
+        List<Heard> all = new ArrayList<>();
+        List<Integer> descriptors = ears.stream().map(ear -> ear.socket.fd()).toList();
+        long endNs = System.nanoTime() + time.toNanos();
+        for (int adverts = 0; adverts < MAX_ADVERTS; ) {
+            long leftNs = endNs - System.nanoTime();
+            if (leftNs <= 0) {
+                break;
+            }
+            List<Integer> ready = poller.await(descriptors, leftNs);
+            for (AdvertEar ear : ears) {
+                if (ready.contains(ear.socket.fd())) {
+                    Optional<Heard> heard = ear.heard(config, own);
+                    adverts++;
+                    heard.filter(each -> known.add(each.source() + " " + each.virtualRouterId()))
+                            .ifPresent(all::add);
+                }
+            }
+        }
+        return all;
+    }
+
+    private Optional<Heard> heard(VrrpConfig config, Set<IpAddress> own)
+            throws SystemCallException {
+        Optional<io.aplomb.linux.Datagram> packet = socket.receive();
+        if (packet.isEmpty()) {
+            return Optional.empty();
+        }
+        byte[] octets = packet.get().bytes();
+        Datagram datagram = Datagram.ofIpv4Packet(octets, octets.length);
+        if (datagram == null
+                || own.contains(datagram.source())
+                || datagram.payload().length < ADDRESSES_OFFSET) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Heard(
+                        interfaceName,
+                        datagram.source(),
+                        datagram.vrid(),
+                        datagram.payload()[PRIORITY_OFFSET] & 0xFF,
+                        addresses(datagram.payload()),
+                        trouble(config, datagram)));
+    }
+
+    private String trouble(VrrpConfig config, Datagram datagram) {
+        for (Instance instance : config.instances()) {
+            if (instance.virtualRouterId() == datagram.vrid()
+                    && interfaceName.equals(instance.interfaceName())
+                    && !instance.v6()) {
+                Reading reading =
+                        AdvertReader.read(
+                                datagram, RouterConfigs.of(config, instance, false).policy(null));
+                if (reading instanceof Reading.Refused(var reason, var detail)) {
+                    return reason.label() + ": " + detail;
+                }
+            }
+        }
+        return "";
+    }
+
+    private static List<IpAddress> addresses(byte[] payload) {
+        List<IpAddress> addresses = new ArrayList<>();
+        int count = payload[COUNT_OFFSET] & 0xFF;
+        for (int i = 0; i < count; i++) {
+            int at = ADDRESSES_OFFSET + i * IPV4_BYTES;
+            if (at + IPV4_BYTES > payload.length) {
+                break;
+            }
+            addresses.add(IpAddress.v4(ByteBuffer.wrap(payload).getInt(at)));
+        }
+        return addresses;
+    }
+
+    private static Set<IpAddress> ownAddresses() throws SocketException {
+        Set<IpAddress> own = new HashSet<>();
+        NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .forEach(each -> own.add(IpAddress.ofBytes(each.getAddress())));
+        return own;
+    }
+}

@@ -1,0 +1,100 @@
+package io.aplomb.vip.node;
+
+import io.aplomb.api.event.EventKind;
+import io.aplomb.api.event.EventSink;
+import io.aplomb.api.event.Figure;
+import io.aplomb.vip.vrrp.router.RouterConfig;
+import io.aplomb.vip.vrrp.router.State;
+import io.aplomb.vip.vrrp.router.VirtualAddress;
+import io.aplomb.vip.vrrp.wire.Vrrp;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the timeline who takes which addresses, and what became of who had them. On the thread of
+ * the {@link VrrpNode}.
+ */
+final class RouterNews {
+
+    /** An owner that was heard so lately is alive; one that is dead was silent for longer. */
+    private static final double PRESENT_INTERVALS = 1.5;
+
+    private final EventSink sink;
+
+    /** Routers whose addresses are here: they are set again now and then, which is no news. */
+    private final Set<String> owned = new HashSet<>();
+
+    RouterNews(EventSink sink) {
+        this.sink = sink;
+    }
+
+    /**
+     * A router is about to take its addresses: nothing that costs time here. The first one of all
+     * takes them from nobody.
+     */
+    void takes(LiveRouter router, List<VirtualAddress> addresses) {
+        LiveRouter.LastAdvert last = router.lastAdvert();
+        if (last == null || addresses.isEmpty() || owned.contains(router.name())) {
+            return;
+        }
+        String owner = last.sender().toString();
+        if (last.priority() == Vrrp.PRIORITY_RESIGN) {
+            sink.tell(EventKind.MASTER_RESIGNED, router.name(), owner);
+            return;
+        }
+        long silentNs = System.nanoTime() - last.receivedNs();
+        RouterConfig config = router.router().config();
+        boolean lesser = last.priority() < config.election().priority();
+        if (lesser && silentNs < PRESENT_INTERVALS * config.wire().interval().ns()) {
+            sink.tell(EventKind.MASTER_OUTRANKED, router.name(), owner);
+            return;
+        }
+        sink.tell(
+                EventKind.MASTER_LOST,
+                router.name(),
+                owner,
+                Map.of(Figure.SILENT_MS, TimeUnit.NANOSECONDS.toMillis(silentNs)));
+    }
+
+    /** The kernel has them now. */
+    void holds(LiveRouter router, List<VirtualAddress> addresses) {
+        if (!addresses.isEmpty() && owned.add(router.name())) {
+            router.forgetLastAdvert();
+            String all =
+                    addresses.stream()
+                            .map(address -> address.address().toString())
+                            .collect(Collectors.joining(", "));
+            sink.tell(EventKind.ADDRESS_HELD, router.name(), all);
+        }
+    }
+
+    /** It is in another state. */
+    void entered(LiveRouter router, State from, State to) {
+        if (to == State.FAULT) {
+            sink.tell(
+                    from == State.MASTER ? EventKind.ROUTER_FAULT : EventKind.ROUTER_UNFIT,
+                    router.name(),
+                    String.join(", ", router.router().status().faults()));
+        } else if (from == State.MASTER) {
+            sink.tell(EventKind.ADDRESS_GIVEN_UP, router.name(), "");
+        } else if (to == State.BACKUP) {
+            // what was heard before says nothing of who has the addresses now
+            router.forgetLastAdvert();
+        }
+        if (to != State.MASTER) {
+            owned.remove(router.name());
+        }
+    }
+
+    /** It takes no part any more. */
+    void stopped(LiveRouter router, State from) {
+        if (from == State.MASTER) {
+            sink.tell(EventKind.ADDRESS_GIVEN_UP, router.name(), "");
+        }
+        owned.remove(router.name());
+    }
+}

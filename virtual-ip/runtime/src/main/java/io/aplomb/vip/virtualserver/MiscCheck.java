@@ -1,0 +1,28 @@
+package io.aplomb.vip.virtualserver;
+
+import io.aplomb.vip.model.Checker;
+import io.aplomb.vip.node.ScriptRunner;
+import io.aplomb.vip.node.ScriptRunner.Outcome;
+import java.util.OptionalInt;
+
+/**
+ * {@code MISC_CHECK}: a program ends with 0; with {@code misc_dynamic} everything but 1 is a
+ * success and may set the weight.
+ */
+record MiscCheck(Checker.Misc config, ScriptRunner runner) implements Check {
+
+    private static final int FAILURE = 1;
+
+    @Override
+    public Result run() throws InterruptedException {
+        Outcome outcome = runner.run(config.script(), config.timeoutNs());
+        return switch (outcome) {
+            case Outcome.Ended(int status) ->
+                    new Result(
+                            status == 0 || (config.dynamic() && status > FAILURE),
+                            outcome.text(),
+                            OptionalInt.of(status));
+            case Outcome.TimedOut _, Outcome.NotStarted _ -> Result.bad(outcome.text());
+        };
+    }
+}
