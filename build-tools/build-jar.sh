@@ -17,7 +17,9 @@ proxy_collector='-XX:+UseG1GC -XX:G1HeapRegionSize=1m -XX:MaxGCPauseMillis=5 -XX
 jar_is_old() {
   [ -f "$2" ] || return 0
   [ -d "$1/app/src" ] || return 1 # a jar delivered without its sources
-  newer=$(find "$1/pom.xml" "$1"/*/pom.xml "$1"/*/src/main -newer "$2" -type f -print 2>/dev/null | head -n 1)
+  newer=$(find "$1/pom.xml" "$1"/*/pom.xml "$1"/*/src/main "$1"/foundation/*/pom.xml "$1"/foundation/*/src/main \
+    "$1"/*/core/pom.xml "$1"/*/core/src/main "$1"/*/runtime/pom.xml "$1"/*/runtime/src/main \
+    -newer "$2" -type f -print 2>/dev/null | head -n 1)
   [ -n "$newer" ]
 }
 

@@ -1,6 +1,6 @@
 # What `run` and `profile` share: the origin, the proxies, the load of each scenario. Sourced by bash, with $here set.
 # Every proxy is pinned to one core with one thread; origin and load generator share the other.
-root=$(cd "$here/../.." && pwd)
+root=$(cd "$here/../../.." && pwd)
 : "${connections:=64}"
 
 for tool in wrk h2load nginx openssl python3 taskset; do

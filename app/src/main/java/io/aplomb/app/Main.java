@@ -1,9 +1,11 @@
 package io.aplomb.app;
 
+import io.aplomb.balancer.service.HaproxyProgram;
 import io.aplomb.balancer.service.cli.ProxyRun;
 import io.aplomb.cluster.cli.client.ClusterRun;
 import io.aplomb.cluster.cli.command.ClusterUsage;
 import io.aplomb.cluster.cli.simulate.SimulateRun;
+import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.host.process.ProcessName;
 import io.aplomb.host.process.ProcessSignals;
 import io.aplomb.host.process.ProgramVersion;
@@ -61,7 +63,15 @@ public final class Main {
         commands.put(
                 CommandLineProgram.VRRP,
                 words ->
-                        new VrrpRun(environment, ProcessSignals::installForVrrp, out, err)
+                        new VrrpRun(
+                                        environment,
+                                        ProcessSignals::installForVrrp,
+                                        () ->
+                                                new ProxyTables(
+                                                        new HaproxyProgram(ProgramVersion.number()),
+                                                        environment),
+                                        out,
+                                        err)
                                 .run(words));
         commands.put(
                 CommandLineProgram.MON,

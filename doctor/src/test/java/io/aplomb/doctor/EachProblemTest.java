@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.aplomb.doctor.check.Found;
 import io.aplomb.doctor.check.Problem;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class EachProblemTest {
     @Test
     void everyProblem_isInBothPages() throws IOException {
         for (String page : List.of("doctor.md", "fr/doctor.md")) {
-            String text = Files.readString(Path.of("../docs").resolve(page));
+            String text = Files.readString(ProjectFolder.root().resolve("docs").resolve(page));
             for (Problem problem : Problem.values()) {
                 if (problem != Problem.HEALTHY) {
                     assertThat(text).as(page).contains("- `" + problem.id() + "` (");

@@ -6,6 +6,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What {@code docs/console-api.md} says is so. */
 class ApiPageTest {
 
-    private static final Path PAGE = Path.of("../docs/console-api.md");
+    private static final Path PAGE = ProjectFolder.root().resolve("docs/console-api.md");
 
     /** A block of commands, and what they print where the page shows it. */
     private static final Pattern EXAMPLE =

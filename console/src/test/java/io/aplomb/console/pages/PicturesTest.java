@@ -6,6 +6,7 @@ import io.aplomb.console.RunningConsole;
 import io.aplomb.console.access.Role;
 import io.aplomb.console.demo.FakePlatform;
 import io.aplomb.testkit.Chromium;
+import io.aplomb.testkit.ProjectFolder;
 import java.awt.image.BufferedImage;
 import java.awt.image.IndexColorModel;
 import java.io.ByteArrayInputStream;
@@ -90,7 +91,7 @@ class PicturesTest {
         Path shot = folder.resolve(name + ".png");
         browser.photograph(shot);
         String wanted = System.getenv().getOrDefault("APLOMB_PICTURES", "");
-        Path target = Path.of("..").resolve(wanted).resolve(name + ".png").normalize();
+        Path target = ProjectFolder.root().resolve(wanted).resolve(name + ".png").normalize();
         var _ = Files.createDirectories(target.getParent());
         write(fewColours(ImageIO.read(new ByteArrayInputStream(Files.readAllBytes(shot)))), target);
         assertThat(Files.size(target)).as(name).isLessThan(MOST_BYTES);

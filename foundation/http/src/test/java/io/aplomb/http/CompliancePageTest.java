@@ -2,10 +2,10 @@ package io.aplomb.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** The page of docs/ that shows users the table {@link Violation}. */
@@ -29,7 +29,7 @@ class CompliancePageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = repositoryRoot().resolve("docs/http-compliance.md");
+        Path page = ProjectFolder.root().resolve("docs/http-compliance.md");
         String generated = render();
         if (Boolean.parseBoolean(System.getenv("APLOMB_GOLDEN_RECORD"))) {
             Files.writeString(page, generated);
@@ -67,13 +67,5 @@ class CompliancePageTest {
                     .append(" |\n");
         }
         return out.toString();
-    }
-
-    private static Path repositoryRoot() {
-        Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("mvnw"))) {
-            folder = Objects.requireNonNull(folder.getParent(), "no mvnw above the working folder");
-        }
-        return folder;
     }
 }

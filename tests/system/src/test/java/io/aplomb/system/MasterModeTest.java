@@ -89,7 +89,9 @@ class MasterModeTest {
     void reload_asAnotherUserWithoutMaster_keepsTheCertificatesThatOnlyRootReads()
             throws Exception {
         assumeTrue(Files.getAttribute(folder, "unix:uid").equals(0), "needs root");
-        Path pem = Launcher.built().resolveSibling("proxy/src/test/resources/tls/self-pkcs8.pem");
+        Path pem =
+                Launcher.built()
+                        .resolveSibling("balancer/runtime/src/test/resources/tls/self-pkcs8.pem");
         Path closed = chmod(Files.createDirectory(folder.resolve("closed")), "rwx------");
         Path hidden = Files.copy(pem, closed.resolve("hidden.pem"));
         Path secret = chmod(Files.copy(pem, folder.resolve("secret.pem")), "rw-------");

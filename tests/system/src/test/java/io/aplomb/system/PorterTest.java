@@ -218,7 +218,9 @@ class PorterTest {
 
     private static String pem(String name) {
         return text(
-                Launcher.built().resolveSibling("proxy/src/test/resources/tls/" + name + ".pem"));
+                Launcher.built()
+                        .resolveSibling(
+                                "balancer/runtime/src/test/resources/tls/" + name + ".pem"));
     }
 
     private Process start() throws Exception {

@@ -39,7 +39,7 @@ final class SeedMachine implements Closeable {
     static final String BALANCER = "203.0.113.1";
 
     private static final Path CERTIFICATE =
-            ProjectFolder.root().resolve("acceptance/src/test/vtc/site.pem");
+            ProjectFolder.root().resolve("tests/system/src/test/vtc/site.pem");
 
     /** Single addresses: not those of a network, nor of the loopback interface, nor all. */
     private static final Pattern ADDRESS =

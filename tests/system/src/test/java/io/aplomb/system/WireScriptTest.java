@@ -28,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class WireScriptTest {
     private static final Path SCRIPTS =
-            ProjectFolder.root().resolve("acceptance/src/test/vtc").toAbsolutePath();
+            ProjectFolder.root().resolve("tests/system/src/test/vtc").toAbsolutePath();
 
     /** One script; generous because a Java machine starts on a busy computer. */
     private static final int LIMIT_S = 60;

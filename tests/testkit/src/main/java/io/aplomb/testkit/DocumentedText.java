@@ -2,7 +2,6 @@ package io.aplomb.testkit;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 
 /** What a page of the manual shows. */
@@ -12,7 +11,8 @@ public final class DocumentedText {
 
     /** The block between fences that begins with that text. */
     public static String block(String page, String begin) throws IOException {
-        return Arrays.stream(Files.readString(Path.of("..").resolve(page)).split("(?m)^```\n"))
+        return Arrays.stream(
+                        Files.readString(ProjectFolder.root().resolve(page)).split("(?m)^```\n"))
                 .filter(block -> block.startsWith(begin))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(page + " shows nothing that begins so"));

@@ -21,7 +21,8 @@ public final class Golden {
 
     /** The lines of a file, one char an octet. */
     public static List<String> lines(String file) {
-        try (InputStream in = Golden.class.getResourceAsStream("/io/aplomb/balancer/expr/" + file)) {
+        try (InputStream in =
+                Golden.class.getResourceAsStream("/io/aplomb/balancer/expr/" + file)) {
             if (in == null) {
                 throw new IllegalArgumentException("no such resource: " + file);
             }

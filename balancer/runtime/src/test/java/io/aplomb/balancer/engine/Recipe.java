@@ -2,9 +2,9 @@ package io.aplomb.balancer.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -17,7 +17,7 @@ final class Recipe {
     /** Its text, with replacements for what depends on the machine; each must apply. */
     static String of(String page, String name, Map<String, String> replacements)
             throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("../docs", page));
+        List<String> lines = Files.readAllLines(ProjectFolder.root().resolve("docs").resolve(page));
         assertThat(lines).contains("# " + name);
         List<String> after = lines.subList(lines.indexOf("# " + name) + 1, lines.size());
         String text = String.join("\n", after.subList(0, after.indexOf("```"))) + "\n";

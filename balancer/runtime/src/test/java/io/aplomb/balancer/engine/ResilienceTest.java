@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.aplomb.balancer.state.Counter;
 import io.aplomb.testkit.Patience;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.testkit.ScriptedClient;
 import io.aplomb.testkit.ScriptedServer;
 import io.aplomb.testkit.Wire;
@@ -299,7 +300,7 @@ class ResilienceTest {
                     "the load",
                     () -> metrics.get().contains("load_percent{proxy=\"m\",server=\"c\"} 7"),
                     metrics);
-            String page = Files.readString(Path.of("../docs/resilience.md"));
+            String page = Files.readString(ProjectFolder.root().resolve("docs/resilience.md"));
             assertThat(metrics.get())
                     .contains(
                             Pattern.compile("haproxy_\\w+")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.testkit.RequiredRights;
 import io.aplomb.testkit.RequiredTool;
 import io.aplomb.testkit.ScriptedClient;
@@ -70,7 +71,7 @@ class RoutedNetworkTest {
                                 "table ip probe { chain c { socket transparent 1; }; }")
                         .start();
         assumeTrue(probe.waitFor() == 0, "this kernel has no nft_socket");
-        String page = Files.readString(Path.of("../docs/sockets.md"));
+        String page = Files.readString(ProjectFolder.root().resolve("docs/sockets.md"));
         int recipe = page.indexOf("nft add table");
         String source = "source 0.0.0.0 usesrc clientip\n";
         try (var running =

@@ -86,8 +86,7 @@ final class FailCounts {
             if (!"block".equals(configured.attribute("on-fail"))) {
                 continue;
             }
-            long interval =
-                    io.aplomb.base.time.Intervals.millis(configured.attribute("interval"));
+            long interval = io.aplomb.base.time.Intervals.millis(configured.attribute("interval"));
             String name = configured.attribute("name", "");
             for (Cluster.FailedOperation failed : cluster.failures) {
                 Element entry = failed.operation();

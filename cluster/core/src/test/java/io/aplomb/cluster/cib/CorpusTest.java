@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.model.Element;
-import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class CorpusTest {
 
     private static List<Path> states() throws IOException {
-        Path folder = GoldenFiles.repositoryRoot().resolveSibling("shared/golden/pacemaker/xml");
+        Path folder = ProjectFolder.root().resolveSibling("shared/golden/pacemaker/xml");
         assumeTrue(Files.exists(folder), "no " + folder + " here");
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(".xml")).sorted().toList();

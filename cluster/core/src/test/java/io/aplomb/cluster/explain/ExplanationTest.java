@@ -6,6 +6,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.Element;
 import io.aplomb.cluster.simulate.WhatIf;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class ExplanationTest {
     @Test
     void exampleOfThePage_isWhatIsTold() throws IOException {
         String told = Explanation.of(state(), NOW, "vip", Language.ENGLISH).orElseThrow();
-        assertThat(Path.of("../docs/scheduler.md")).content().contains(told);
+        assertThat(ProjectFolder.root().resolve("docs/scheduler.md")).content().contains(told);
     }
 
     @Test
@@ -56,7 +57,7 @@ class ExplanationTest {
         var question =
                 new WhatIf.Question(
                         time, WhatIf.Depth.SIMULATE, List.of(), List.of(), false, false);
-        assertThat(Path.of("../docs/scheduler.md"))
+        assertThat(ProjectFolder.root().resolve("docs/scheduler.md"))
                 .content()
                 .contains(WhatIf.ask(state(), question).text().stripTrailing().replace('\t', ' '));
     }

@@ -6,6 +6,7 @@ import io.aplomb.base.Diagnostics;
 import io.aplomb.cluster.cib.CibReader;
 import io.aplomb.cluster.model.AlertWays;
 import io.aplomb.cluster.model.Element;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** docs/alerts.md: what it shows can be typed, and no option is left out. */
 final class AlertPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "alerts.md");
+    private static final Path PAGE = ProjectFolder.root().resolve("docs/alerts.md");
     private static final String PROGRAM = "aplomb ";
     private static final OffsetDateTime NOW = OffsetDateTime.parse("2026-01-01T00:00:00Z");
 

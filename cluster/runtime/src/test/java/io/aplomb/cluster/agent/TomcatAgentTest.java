@@ -7,6 +7,7 @@ import io.aplomb.cluster.controller.OperationResult;
 import io.aplomb.linux.ChildProcess;
 import io.aplomb.linux.Processes;
 import io.aplomb.testkit.Ports;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.testkit.RequiredTool;
 import java.io.IOException;
 import java.net.URI;
@@ -32,7 +33,10 @@ class TomcatAgentTest {
 
     private static final AgentName NAME = new AgentName("aplomb", null, "Tomcat");
     private static final Path TOMCAT =
-            Path.of("../examples/progres/target/platform/tomcat").toAbsolutePath().normalize();
+            ProjectFolder.root()
+                    .resolve("examples/progres/target/platform/tomcat")
+                    .toAbsolutePath()
+                    .normalize();
     private static final String JAVA_OPTIONS = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx128m";
 
     @TempDir Path home;

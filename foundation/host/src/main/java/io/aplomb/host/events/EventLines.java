@@ -1,16 +1,15 @@
 package io.aplomb.host.events;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import io.aplomb.api.event.Event;
 import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Figure;
 import io.aplomb.api.event.Moment;
-import io.aplomb.balancer.expr.convert.Json.Members;
-import io.aplomb.balancer.expr.convert.Json.Node;
-import io.aplomb.balancer.expr.convert.Json.Numeral;
-import io.aplomb.balancer.expr.convert.Json.Text;
-import io.aplomb.balancer.expr.value.Octets;
 import io.aplomb.host.json.Json;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -77,17 +76,16 @@ public final class EventLines {
 
     /** The event of a line; empty where it is none that this version knows. */
     static Optional<Event> read(String line) {
-        Node node =
-                io.aplomb.balancer.expr.convert.Json.read(
-                        Octets.text(line.getBytes(StandardCharsets.UTF_8)));
-        if (!(node instanceof Members(Map<String, Node> json))) {
-            return Optional.empty();
-        }
         try {
+            if (!(JsonParser.parseString(line) instanceof JsonObject json)) {
+                return Optional.empty();
+            }
             Map<Figure, Long> figures = new EnumMap<>(Figure.class);
-            if (json.get(FIGURES) instanceof Members(Map<String, Node> named)) {
-                named.forEach(
-                        (name, value) -> figures.put(constant(Figure.class, name), number(value)));
+            if (json.get(FIGURES) instanceof JsonObject named) {
+                named.asMap()
+                        .forEach(
+                                (name, value) ->
+                                        figures.put(constant(Figure.class, name), number(value)));
             }
             return Optional.of(
                     new Event(
@@ -99,23 +97,23 @@ public final class EventLines {
                             text(json.get(COMPONENT)),
                             constant(EventKind.class, text(json.get(KIND))),
                             text(json.get(SUBJECT)),
-                            json.containsKey(TEXT) ? text(json.get(TEXT)) : "",
+                            json.has(TEXT) ? text(json.get(TEXT)) : "",
                             figures));
-        } catch (IllegalArgumentException | DateTimeException unknown) {
+        } catch (JsonParseException | IllegalArgumentException | DateTimeException unknown) {
             return Optional.empty();
         }
     }
 
-    private static String text(@Nullable Node node) {
-        if (node instanceof Text(String octets)) {
-            return new String(Octets.of(octets), StandardCharsets.UTF_8);
+    private static String text(@Nullable JsonElement node) {
+        if (node instanceof JsonPrimitive value && value.isString()) {
+            return value.getAsString();
         }
         throw new IllegalArgumentException("no text");
     }
 
-    private static long number(@Nullable Node node) {
-        if (node instanceof Numeral(String digits)) {
-            return Long.parseLong(digits);
+    private static long number(@Nullable JsonElement node) {
+        if (node instanceof JsonPrimitive value && value.isNumber()) {
+            return Long.parseLong(value.getAsString());
         }
         throw new IllegalArgumentException("no number");
     }

@@ -1,6 +1,5 @@
 package io.aplomb.host.process;
 
-import io.aplomb.lab.udpdemo.DemoCommands;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
@@ -11,13 +10,16 @@ import java.util.Map;
  */
 public final class Tether {
 
+    /** Environment variable that makes a process exit when its standard input closes. */
+    public static final String VARIABLE = "APLOMB_TETHER";
+
     private static final int FAILED = 1;
 
     private Tether() {}
 
-    /** Watches the input from now on, where {@link DemoCommands#TETHER} is set. */
+    /** Watches the input from now on, where {@link #VARIABLE} is set. */
     public static void watch(Map<String, String> environment) {
-        if (environment.containsKey(DemoCommands.TETHER)) {
+        if (environment.containsKey(VARIABLE)) {
             watch();
         }
     }

@@ -1,5 +1,7 @@
 package io.aplomb.lab.udpdemo;
 
+import io.aplomb.host.process.Tether;
+
 /** Commands of this program that the demonstration starts; not for people. */
 public final class DemoCommands {
 
@@ -13,7 +15,7 @@ public final class DemoCommands {
     public static final String LOOPBACK_ROUTER = "demo-router";
 
     /** In the environment of a process that shall end when its input does. */
-    public static final String TETHER = "APLOMB_TETHER";
+    public static final String TETHER = Tether.VARIABLE;
 
     private DemoCommands() {}
 }

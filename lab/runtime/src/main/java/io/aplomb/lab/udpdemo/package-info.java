@@ -3,9 +3,9 @@
  * story of each told with measured times.
  *
  * <p>A {@link io.aplomb.lab.udpdemo.Platform} says what runs where, a {@link
- * io.aplomb.lab.udpdemo.Scenario} is a list of acts, a {@link io.aplomb.lab.udpdemo.Traffic} measures
- * what clients see meanwhile. Later capabilities add machines to the platform and acts to the
- * scenario.
+ * io.aplomb.lab.udpdemo.Scenario} is a list of acts, a {@link io.aplomb.lab.udpdemo.Traffic}
+ * measures what clients see meanwhile. Later capabilities add machines to the platform and acts to
+ * the scenario.
  */
 @NullMarked
 package io.aplomb.lab.udpdemo;

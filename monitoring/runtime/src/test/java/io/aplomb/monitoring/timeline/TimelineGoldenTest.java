@@ -6,6 +6,7 @@ import io.aplomb.api.event.EventKind;
 import io.aplomb.api.event.Phase;
 import io.aplomb.host.events.EventHistory;
 import io.aplomb.monitoring.incident.Timeline;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.net.URL;
@@ -74,7 +75,7 @@ class TimelineGoldenTest {
     @Test
     void guide_showsWhatTheProgramPrints() throws Exception {
 
-        String guide = Files.readString(Path.of("..", "docs", "timeline.md"));
+        String guide = Files.readString(ProjectFolder.root().resolve("docs/timeline.md"));
         assertThat(guide).contains("```\n" + text(read("balancers"), ENGLISH, false) + "```");
     }
 

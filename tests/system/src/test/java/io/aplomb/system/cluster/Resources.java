@@ -5,7 +5,7 @@ import java.nio.file.Path;
 
 /** The scripts of the lab, where they lie in the project: copies would not be executable. */
 final class Resources {
-    private static final String FOLDER = "acceptance/src/test/lab";
+    private static final String FOLDER = "tests/system/src/test/lab";
 
     private Resources() {}
 

@@ -1,14 +1,11 @@
 package io.aplomb.vip.cli;
 
 import io.aplomb.api.event.EventKind;
-import io.aplomb.balancer.service.HaproxyProgram;
-import io.aplomb.daemon.lvs.ProxyTables;
 import io.aplomb.host.control.Desk;
 import io.aplomb.host.events.EventJournal;
 import io.aplomb.host.process.Daemon;
 import io.aplomb.host.process.PidFile;
 import io.aplomb.host.process.ProcessSignals;
-import io.aplomb.host.process.ProgramVersion;
 import io.aplomb.host.text.SpokenLanguage;
 import io.aplomb.linux.Capabilities;
 import io.aplomb.linux.Capabilities.Capability;
@@ -16,6 +13,7 @@ import io.aplomb.vip.cli.VrrpArguments.UsageException;
 import io.aplomb.vip.model.VrrpConfig;
 import io.aplomb.vip.node.VrrpNode;
 import io.aplomb.vip.virtualserver.Layer4Node;
+import io.aplomb.vip.virtualserver.ServerTables;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,6 +37,7 @@ public final class VrrpRun {
 
     private final Map<String, String> environment;
     private final Supplier<ProcessSignals> signals;
+    private final Supplier<ServerTables> proxyFallback;
     private final PrintStream out;
     private final PrintStream err;
 
@@ -48,10 +47,12 @@ public final class VrrpRun {
     public VrrpRun(
             Map<String, String> environment,
             Supplier<ProcessSignals> signals,
+            Supplier<ServerTables> proxyFallback,
             PrintStream out,
             PrintStream err) {
         this.environment = Map.copyOf(environment);
         this.signals = signals;
+        this.proxyFallback = proxyFallback;
         this.out = out;
         this.err = err;
     }
@@ -169,7 +170,8 @@ public final class VrrpRun {
         VrrpConfig config = loaded.config().orElseThrow();
         // Who balances is there before the addresses come, and until they have gone.
         try (EventJournal events = EventJournal.open(environment, "vrrp");
-                Layer4Node layer4 = Layer4Node.start(config, loaded.layer4(), proxy(), events);
+                Layer4Node layer4 =
+                        Layer4Node.start(config, loaded.layer4(), proxyFallback.get(), events);
                 VrrpNode node = VrrpNode.start(config, arguments.watchedProxy(), events)) {
             Reports reports = new Reports(node, layer4, temporaryFolder());
             VrrpSteering steering = new VrrpSteering(node, layer4, loader, requests, reports);
@@ -224,9 +226,5 @@ public final class VrrpRun {
             return () -> {};
         }
         return MetricsPage.open(arguments.metrics().get(), reports);
-    }
-
-    private ProxyTables proxy() {
-        return new ProxyTables(new HaproxyProgram(ProgramVersion.number()), environment);
     }
 }

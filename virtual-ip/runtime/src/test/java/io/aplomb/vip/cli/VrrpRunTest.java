@@ -85,6 +85,10 @@ class VrrpRunTest {
         return new VrrpRun(
                         environment,
                         ProcessSignals::detached,
+                        () -> {
+                            throw new AssertionError(
+                                    "a configuration check must not start a proxy");
+                        },
                         new PrintStream(out, true, StandardCharsets.UTF_8),
                         new PrintStream(err, true, StandardCharsets.UTF_8))
                 .run(words);

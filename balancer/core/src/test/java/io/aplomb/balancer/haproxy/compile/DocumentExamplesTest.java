@@ -6,7 +6,7 @@ import io.aplomb.balancer.haproxy.compile.FileResolver.Content;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Diagnostic;
-import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class DocumentExamplesTest {
     }
 
     private static List<ConfigSource> examples() throws IOException {
-        Path root = GoldenFiles.repositoryRoot();
+        Path root = ProjectFolder.root();
         List<ConfigSource> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(root.resolve("docs"))) {
             for (Path page : paths.filter(path -> path.toString().endsWith(".md")).toList()) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.aplomb.balancer.haproxy.syntax.ConfigSource;
 import io.aplomb.base.Bytes;
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -70,7 +70,7 @@ class SeedConfigurationsTest {
 
     private static LoadResult load(String name) throws IOException {
         Path file =
-                GoldenFiles.repositoryRoot()
+                ProjectFolder.root()
                         .resolveSibling("shared/seed-configs")
                         .resolve(name + ".haproxy.cfg");
         assumeTrue(Files.exists(file), "no " + file + " here");

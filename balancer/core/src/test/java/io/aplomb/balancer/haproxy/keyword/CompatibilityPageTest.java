@@ -3,6 +3,7 @@ package io.aplomb.balancer.haproxy.keyword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ final class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = GoldenFiles.repositoryRoot().resolve("docs/compatibility.md");
+        Path page = ProjectFolder.root().resolve("docs/compatibility.md");
         String generated = CompatibilityPage.render(KeywordTable.standard());
         if (GoldenFiles.isRecording()) {
             Files.createDirectories(page.resolveSibling(""));

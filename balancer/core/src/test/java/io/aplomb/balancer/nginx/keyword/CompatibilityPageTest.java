@@ -3,6 +3,7 @@ package io.aplomb.balancer.nginx.keyword;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ class CompatibilityPageTest {
 
     @Test
     void page_committed_isTheOneOfTheTable() throws IOException {
-        Path page = GoldenFiles.repositoryRoot().resolve("docs/migrating-from-nginx.md");
+        Path page = ProjectFolder.root().resolve("docs/migrating-from-nginx.md");
         String generated = CompatibilityPage.render();
         if (GoldenFiles.isRecording()) {
             Files.writeString(page, generated);

@@ -19,7 +19,10 @@ final class ContentRules {
     /** What becomes of the request. */
     enum Outcome {
         PASS,
-        /** A rule waits; for a request, see {@link io.aplomb.balancer.routing.stream.RuleState#pause}. */
+        /**
+         * A rule waits; for a request, see {@link
+         * io.aplomb.balancer.routing.stream.RuleState#pause}.
+         */
         PAUSE,
         /** Close without an answer. */
         CLOSE,

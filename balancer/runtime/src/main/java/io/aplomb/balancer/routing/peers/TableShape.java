@@ -13,7 +13,8 @@ import java.util.List;
  * @param name the same on all machines
  * @param keyType the number of the type of keys in the protocol
  * @param keyLength octets of a key; for strings with the zero octet that ends them
- * @param columns what its entries hold, in the order of {@link io.aplomb.balancer.routing.stick.Columns#ORDER}
+ * @param columns what its entries hold, in the order of {@link
+ *     io.aplomb.balancer.routing.stick.Columns#ORDER}
  */
 record TableShape(
         int id, String name, int keyType, int keyLength, List<Column> columns, long expireMs) {

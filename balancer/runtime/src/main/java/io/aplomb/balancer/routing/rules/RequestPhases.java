@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * <p>A verdict that does not go on ends the request: its termination state and counters are noted
- * already, what remains is to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a verdict that
- * waits, the same phase is called again and goes on where it stopped.
+ * already, what remains is to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After a
+ * verdict that waits, the same phase is called again and goes on where it stopped.
  */
 public final class RequestPhases {
 

@@ -31,8 +31,9 @@ public final class ResponsePhases {
 
     /**
      * Runs all of it. A verdict that does not go on throws the response away: termination state and
-     * counters are noted, what remains is to send {@link io.aplomb.balancer.routing.reply.Replies#of}. After
-     * one that waits for the body it is called again.
+     * counters are noted, what remains is to send {@link
+     * io.aplomb.balancer.routing.reply.Replies#of}. After one that waits for the body it is called
+     * again.
      */
     public static Verdict response(Stream stream) {
         HttpHead response = stream.responseHead();

@@ -59,7 +59,8 @@ public final class TcpRules {
     /**
      * When bytes of the request came: first for the frontend, then for the backend. To be run again
      * after {@link TcpVerdict#MORE_INPUT} when more came or {@link
-     * io.aplomb.balancer.model.RuleSets#inspectDelayMs()} is over and the input is said to be final.
+     * io.aplomb.balancer.model.RuleSets#inspectDelayMs()} is over and the input is said to be
+     * final.
      */
     public static TcpVerdict requestContent(Proxy proxy, Stream stream) {
         TcpVerdict verdict =

@@ -22,7 +22,10 @@ public enum TcpVerdict {
     CLOSE,
     /** A condition needs bytes that may still come: run again then, or with the input final. */
     MORE_INPUT,
-    /** A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}: run again after that. */
+    /**
+     * A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}: run again after
+     * that.
+     */
     PAUSE,
     /** A condition could not be evaluated. */
     FAILED

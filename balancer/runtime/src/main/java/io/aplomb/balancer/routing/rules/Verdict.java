@@ -18,7 +18,10 @@ public sealed interface Verdict {
         CLOSE,
         /** Forget the connection without telling the client ({@code silent-drop}). */
         DROP,
-        /** A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}; then run it again. */
+        /**
+         * A rule waits for {@link io.aplomb.balancer.routing.stream.RuleState#pause}; then run it
+         * again.
+         */
         PAUSE,
         /** A rule found the request malformed: answer 400. */
         MALFORMED,

@@ -2,8 +2,12 @@ package io.aplomb.vip.keepalived.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.aplomb.balancer.model.ModelDump;
+import io.aplomb.base.Bytes;
+import io.aplomb.base.SourcePosition;
+import io.aplomb.base.net.IpAddress;
+import io.aplomb.base.net.IpNetwork;
 import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.RecordDump;
 import io.aplomb.vip.keepalived.KeepalivedFiles;
 import io.aplomb.vip.keepalived.LoadOptions;
 import io.aplomb.vip.keepalived.Loading;
@@ -13,7 +17,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -64,13 +70,24 @@ final class GoldenModelTest {
         LoadResult result = KeepalivedConfig.load(name, files, LoadOptions.forHost("lb1", 1));
         VrrpConfig config = result.config();
         String said =
-                Loading.render(result)
-                        + "-- model\n"
-                        + (config == null ? "none\n" : ModelDump.of(config));
+                Loading.render(result) + "-- model\n" + (config == null ? "none\n" : dump(config));
         Path expected = file.resolveSibling(name + ".expected");
         if (GoldenFiles.isRecording()) {
             Files.writeString(expected, said);
         }
         assertThat(said).isEqualTo(Files.readString(expected));
+    }
+
+    private static String dump(Record model) {
+        return RecordDump.of(model, GoldenModelTest::inline, SourcePosition.class::isInstance);
+    }
+
+    private static @Nullable String inline(Object value) {
+        return switch (value) {
+            case IpAddress _, IpNetwork _ -> value.toString();
+            case Bytes bytes -> bytes.length() + " octets";
+            case Pattern pattern -> "/" + pattern.pattern() + "/";
+            default -> null;
+        };
     }
 }

@@ -3,7 +3,7 @@ package io.aplomb.vip.keepalived.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.vip.keepalived.Loading;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +36,7 @@ class KeepalivedExamplesTest {
     }
 
     private static List<Example> examples() throws IOException {
-        Path root = GoldenFiles.repositoryRoot();
+        Path root = ProjectFolder.root();
         List<Example> found = new ArrayList<>();
         try (Stream<Path> paths = Files.walk(root.resolve("docs"))) {
             for (Path page : paths.filter(path -> path.toString().endsWith(".md")).toList()) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aplomb.base.Severity;
-import io.aplomb.testkit.GoldenFiles;
+import io.aplomb.testkit.ProjectFolder;
 import io.aplomb.vip.keepalived.Loading;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +20,7 @@ final class SeedConfigurationsTest {
     private static final String SUFFIX = ".keepalived.conf";
 
     private static Path folder() {
-        Path folder = GoldenFiles.repositoryRoot().resolveSibling("shared/seed-configs");
+        Path folder = ProjectFolder.root().resolveSibling("shared/seed-configs");
         assumeTrue(Files.exists(folder), "no " + folder + " here");
         return folder;
     }
@@ -43,11 +43,7 @@ final class SeedConfigurationsTest {
         String text = Files.readString(seed);
 
         assertThat(Loading.found(Loading.load(text), Severity.ERROR)).isEmpty();
-        assertThat(
-                        Path.of(
-                                "src/test/resources/io/aplomb/vip/keepalived/golden/"
-                                        + name
-                                        + ".conf"))
+        assertThat(Path.of("src/test/resources/io/aplomb/vip/keepalived/golden/" + name + ".conf"))
                 .hasContent(text);
     }
 }
