@@ -1,7 +1,6 @@
 package io.aplomb.lab.net;
 
 import io.aplomb.linux.Namespaces;
-import io.aplomb.linux.SystemCallException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
